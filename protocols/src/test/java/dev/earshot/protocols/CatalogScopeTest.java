@@ -7,11 +7,12 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.Scopes;
 import dev.earshot.verifier.scope.VerdictScope;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,17 +40,18 @@ class CatalogScopeTest {
     @MethodSource("entries")
     void no_hypothesis_is_left_unsaid(Entry entry) {
         Protocol<?> protocol = entry.load(4, Map.of());
-        TransitionSystem system = Reader.create().read(protocol).system().orElseThrow();
-        List<Obligation> obligations = Obligations.of(system);
+        RoundSystem system =
+                Reader.create().read(protocol).system().orElseThrow().model();
+        List<ProofObligation> obligations = Obligations.of(system);
         Scopes scopes = new Scopes(protocol, system, obligations);
 
-        for (StatedClaim claim : system.claims()) {
+        for (GuidedClaim claim : system.claims()) {
             List<Sequent> own = sequents(obligations, claim.name());
             assertThat(unsaid(own, invariants(system), scopes.ofRuns(own)))
                     .as(claim.name())
                     .isEmpty();
         }
-        for (GoodRounds chain : system.terminations()) {
+        for (RoundChain chain : system.terminations()) {
             List<Sequent> own = sequents(obligations, chain.name());
             Set<String> proved = invariants(system);
             chain.links().forEach(link -> proved.add(link.reached().name()));
@@ -58,11 +60,11 @@ class CatalogScopeTest {
                     .isEmpty();
             // the mutant: the scope of an invariant lacks the good rounds and their start
             assertThat(unsaid(own, proved, scopes.ofRuns(own)))
-                    .containsAll(chain.start().stream().map(StatedClaim::name).toList());
+                    .containsAll(chain.start().stream().map(GuidedClaim::name).toList());
         }
     }
 
-    private static Set<String> invariants(TransitionSystem system) {
+    private static Set<String> invariants(RoundSystem system) {
         Set<String> names = new HashSet<>();
         Stream.concat(
                         system.presence().stream(),
@@ -71,7 +73,7 @@ class CatalogScopeTest {
         return names;
     }
 
-    private static List<Sequent> sequents(List<Obligation> obligations, String claim) {
+    private static List<Sequent> sequents(List<ProofObligation> obligations, String claim) {
         return obligations.stream()
                 .filter(obligation -> obligation.claim().equals(claim) && obligation.kind() != Obligation.Kind.POSSIBLE)
                 .flatMap(obligation -> obligation.alternatives().stream())

@@ -1,6 +1,5 @@
 package dev.earshot.protocols;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
@@ -111,9 +110,7 @@ final class ProtocolIndex {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return List.of(
-                String.valueOf(RoundOrder.of(protocol.rounds()).perPhase()),
-                safe,
-                goodRounds.isEmpty() ? "none" : goodRounds);
+                String.valueOf(protocol.roundOrder().perPhase()), safe, goodRounds.isEmpty() ? "none" : goodRounds);
     }
 
     private static List<String> exploration(Entry entry) {

@@ -3,8 +3,8 @@ package dev.earshot.protocols;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.parts.Placed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,8 +10,10 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
 import dev.earshot.specs.PackageSize;
+import java.util.Set;
 
 @AnalyzeClasses(packages = "dev.earshot.log", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -21,6 +23,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
+
+    @ArchTest
+    static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of(), Set.of()));
 
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));

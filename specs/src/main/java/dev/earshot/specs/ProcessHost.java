@@ -1,8 +1,6 @@
 package dev.earshot.specs;
 
 import dev.earshot.specs.api.Internal;
-import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,18 +29,18 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
     };
 
-    private final P process;
-    private final Round<Object>[] rounds;
-    private final RoundOrder order;
+    final P process;
+    final Round<Object>[] rounds;
+    final RoundOrder order;
     /** Null unless the process is a sequence. */
-    private final Joint joint;
+    final Joint joint;
 
     private int index;
     /** Null if all values of the algorithm are immutable. */
-    private Boundary boundary;
+    Boundary boundary;
 
     @SuppressWarnings("unchecked")
-    private ProcessHost(P process) {
+    ProcessHost(P process) {
         this.process = process;
         List<Round<?>> declared = process.rounds();
         if (declared == null || declared.isEmpty()) {
@@ -366,239 +364,6 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             long count = COUNT.get();
             isAsked = true;
             return count;
-        }
-    }
-
-    /**
-     * The order of rounds: the opening once, then phases for ever. A <em>place</em> is an index into the opening rounds
-     * followed by those of one phase.
-     *
-     * @hidden
-     */
-    @Internal
-    public record RoundOrder(int opening, int perPhase) {
-        /** The order of a process that has a host. */
-        public static RoundOrder of(RoundProcess<?, ?> process) {
-            return process.order;
-        }
-
-        /** The order that a list was {@linkplain #mark marked} with; any other list is one phase. */
-        public static RoundOrder of(List<?> byPlace) {
-            return byPlace instanceof Marked<?> marked ? marked.order : new RoundOrder(0, byPlace.size());
-        }
-
-        /** The element of such a list for the round with this number. */
-        public static <T> T at(List<T> byPlace, int round) {
-            return byPlace.get(of(byPlace).place(round));
-        }
-
-        /** A copy that carries this order, since the released signatures have only the list. */
-        public <T> List<T> mark(List<T> byPlace) {
-            return opening == 0 ? List.copyOf(byPlace) : new Marked<>(this, byPlace);
-        }
-
-        /** The number of places. */
-        public int size() {
-            return opening + perPhase;
-        }
-
-        /** The place of the round with this number. */
-        public int place(int round) {
-            return round < opening ? round : opening + (round - opening) % perPhase;
-        }
-
-        /** The phase of the round with this number; 0 in the opening. */
-        public int phase(int round) {
-            return round < opening ? 0 : (round - opening) / perPhase;
-        }
-
-        /** Whether the round with this number is the first of a phase. */
-        public boolean startsPhase(int round) {
-            return place(round) == opening;
-        }
-
-        /** The number of the round at this place in this phase. */
-        public int round(int phase, int place) {
-            return place < opening ? place : phase * perPhase + place;
-        }
-
-        /** The place of a round that comes this many after the start of a phase. */
-        public int inPhases(int count) {
-            return opening + count % perPhase;
-        }
-
-        private static final class Marked<T> extends AbstractList<T> {
-            private final RoundOrder order;
-            private final List<T> elements;
-
-            Marked(RoundOrder order, List<T> elements) {
-                this.order = order;
-                this.elements = List.copyOf(elements);
-            }
-
-            @Override
-            public T get(int index) {
-                return elements.get(index);
-            }
-
-            @Override
-            public int size() {
-                return elements.size();
-            }
-        }
-    }
-
-    /**
-     * Drives the two parts of a sequence, each in a host of its own.
-     *
-     * @hidden
-     */
-    @Internal
-    public static final class Joint {
-        private static final int MOST_ROUNDS = 1 << 12;
-
-        private final ProcessHost<?> one;
-        private final ProcessHost<?> two;
-        /** The number of rounds before the handover. */
-        private final int length;
-
-        private Starter starter;
-
-        /**
-         * What a handover needs of the second part's protocol.
-         *
-         * @hidden
-         */
-        public interface Starter {
-            /** A new host for the second part. */
-            ProcessHost<?> host(int n, Pid id, Coordinators coordinators, Coins coins);
-
-            /** Checks the input, and initialises the process from the state of a new one. */
-            void start(ProcessHost<?> host, Object input);
-        }
-
-        private Joint(RoundProcess<?, ?> first, int phases, RoundProcess<?, ?> second) {
-            one = new ProcessHost<>(first);
-            two = new ProcessHost<>(second);
-            if (phases < 1 || (long) phases * one.order.perPhase() > MOST_ROUNDS) {
-                throw new ProtocolException(
-                        "a sequence runs " + first.getClass().getSimpleName() + " for " + phases
-                                + " phases; give it at least 1 phase, and at most " + MOST_ROUNDS + " rounds");
-            }
-            length = one.order.round(phases, one.order.opening());
-        }
-
-        /** Makes two new processes the parts of a sequence. */
-        public static void join(
-                RoundProcess<?, ?> whole, RoundProcess<?, ?> first, int phases, RoundProcess<?, ?> second) {
-            if (first == null || second == null || first == second || first.order != null || second.order != null) {
-                throw new ProtocolException("a part of " + whole.getClass().getName()
-                        + " is null or in use; make two new processes in its constructor");
-            }
-            whole.joint = new Joint(first, phases, second);
-        }
-
-        /** Completes a sequence for running; the result has the hosts of its parts. */
-        public static List<ProcessHost<?>> equip(RoundProcess<?, ?> whole, Starter starter) {
-            whole.joint.starter = starter;
-            return List.of(whole.joint.one, whole.joint.two);
-        }
-
-        /** The first part. */
-        public static RoundProcess<?, ?> first(RoundProcess<?, ?> whole) {
-            return whole.joint.one.process;
-        }
-
-        /** The second part. */
-        public static RoundProcess<?, ?> second(RoundProcess<?, ?> whole) {
-            return whole.joint.two.process;
-        }
-
-        /** Whether the second part has started. */
-        public static boolean handedOver(RoundProcess<?, ?> whole) {
-            return whole.round >= whole.joint.length;
-        }
-
-        /** The output of a part. */
-        public static Optional<?> output(RoundProcess<?, ?> part) {
-            return part.output();
-        }
-
-        /** Initialises the first part. */
-        public static void init(RoundProcess<?, ?> whole, Object input) {
-            whole.joint.one.init(input);
-            settle(whole.joint.two);
-        }
-
-        /** The state of a part that has not started is stored and compared too. */
-        private static void settle(ProcessHost<?> host) {
-            if (host.joint != null) {
-                settle(host.joint.one);
-                settle(host.joint.two);
-            } else if (host.boundary != null) {
-                host.boundary.settle(host.process);
-            }
-        }
-
-        /** The opening rounds of a sequence, or those of its phase. */
-        public static List<Round<?>> rounds(RoundProcess<?, ?> whole, boolean opening) {
-            Joint it = whole.joint;
-            int once = it.length + it.two.order.opening();
-            List<Round<?>> rounds = new ArrayList<>();
-            for (int r = opening ? 0 : once; r < (opening ? once : once + it.two.order.perPhase()); r++) {
-                rounds.add(r < it.length ? it.one.rounds[it.one.order.place(r)] : it.two.rounds[r - it.length]);
-            }
-            return rounds;
-        }
-
-        /** The second part as it was at the handover. That is a function of the first part, which has not changed since. */
-        public static RoundProcess<?, ?> started(RoundProcess<?, ?> whole) {
-            Joint it = whole.joint;
-            ProcessHost<?> host = it.starter.host(whole.n, whole.id, whole.coordinators, it.later(Coins.none()));
-            it.start(host);
-            return host.process;
-        }
-
-        private ProcessHost<?> running() {
-            return one.round() < length ? one : two;
-        }
-
-        private void update(Mailbox<Object> in) {
-            boolean isLast = one.round() == length - 1;
-            running().update(in);
-            if (isLast) {
-                try {
-                    start(two);
-                } catch (RuntimeException | Error e) {
-                    // like any round that throws, this one has not ended
-                    one.moveTo(length - 1);
-                    throw e;
-                }
-            }
-        }
-
-        private void start(ProcessHost<?> host) {
-            Object input = one.output()
-                    .orElseThrow(
-                            () -> new IllegalStateException(
-                                    one.process.getClass().getSimpleName()
-                                            + " has no output at the handover; give it more phases, or an output in every case"));
-            if (starter == null) {
-                host.init(input);
-            } else {
-                starter.start(host, input);
-            }
-        }
-
-        /** Runs record the tosses of the second part under the rounds of the whole. */
-        private Coins later(Coins coins) {
-            return (p, round) -> {
-                if (round == Coins.INIT) {
-                    throw new ProtocolException(two.process.getClass().getSimpleName()
-                            + " tosses a coin in init, which a second part may not; toss it in the first part");
-                }
-                return coins.toss(p, round < 0 ? round - length : round + length);
-            };
         }
     }
 }

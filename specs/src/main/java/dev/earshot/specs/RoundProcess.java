@@ -2,7 +2,6 @@ package dev.earshot.specs;
 
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -66,7 +65,7 @@ public abstract class RoundProcess<I, O> {
     int phase;
     RoundOrder order;
     /** Null unless this is a sequence. */
-    ProcessHost.Joint joint;
+    Joint joint;
 
     Coordinators coordinators;
     Coins coins;

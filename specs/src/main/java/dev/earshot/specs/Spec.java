@@ -1,7 +1,6 @@
 package dev.earshot.specs;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
-import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.Attachment;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,23 +44,23 @@ public final class Spec<P> {
     /** The names that reports reserve for exceptions and for nondeterministic code. */
     private static final Set<String> TAKEN = Set.of("definedness", "determinism", "every operation is defined");
 
-    private final Set<String> names = new HashSet<>();
-    private final List<Constraint<P>> constraints = new ArrayList<>();
-    private final List<Assumption<P>> given = new ArrayList<>();
-    private final List<Assumption<P>> assumptions = new ArrayList<>();
-    private final List<Claim<P>> claims = new ArrayList<>();
-    private final List<GoodPhases<P>> terminations = new ArrayList<>();
-    private final Set<String> lemmas = new HashSet<>();
-    private final List<Guide<P>> guides = new ArrayList<>();
+    final Set<String> names = new HashSet<>();
+    final List<Constraint<P>> constraints = new ArrayList<>();
+    final List<Assumption<P>> given = new ArrayList<>();
+    final List<Assumption<P>> assumptions = new ArrayList<>();
+    final List<Claim<P>> claims = new ArrayList<>();
+    final List<GoodPhases<P>> terminations = new ArrayList<>();
+    final Set<String> lemmas = new HashSet<>();
+    final List<Guide<P>> guides = new ArrayList<>();
     /** The assumptions of a part that enforces nothing, beside one that does. */
-    private final Set<String> unawaited = new HashSet<>();
+    final Set<String> unawaited = new HashSet<>();
 
-    private final List<Class<?>> phase;
-    private Enforced<P> enforced;
+    final List<Class<?>> phase;
+    Enforced<P> enforced;
 
     /** An empty specification of an algorithm whose phase has rounds of these classes, in order. */
     public Spec(List<Class<?>> phase) {
-        this.phase = RoundOrder.of(phase).mark(phase);
+        this.phase = Attachment.copyOf(phase);
     }
 
     /** Which parameters and n are allowed: a condition on any one process, over its parameters and n(). */
@@ -104,7 +103,7 @@ public final class Spec<P> {
                             stated.claim(),
                             stated.named(),
                             stated.where(),
-                            RoundOrder.of(phase).mark(places)));
+                            RoundOrder.attachedTo(phase).attachTo(places)));
         });
     }
 
@@ -409,7 +408,8 @@ public final class Spec<P> {
      * A condition on the heard-of sets of one round, or on the initial state, with the place where it was stated.
      *
      * @param named the named predicate, which can generate heard-of sets, unless the condition is a plain lambda
-     * @param rounds for each round of a phase, whether it applies there; one entry stands for all rounds
+     * @param rounds for each round of a phase, whether it applies there; one entry stands for all rounds. A copy of the
+     *     list does not know which rounds are opening rounds.
      * @param <P> the processes
      */
     public record Assumption<P>(
@@ -426,7 +426,7 @@ public final class Spec<P> {
 
         /** Whether it applies to this round, counted from 0 through all phases. */
         public boolean appliesIn(int round) {
-            return RoundOrder.at(rounds, round);
+            return rounds.get(RoundOrder.attachedTo(rounds).place(round));
         }
 
         /** Whether it only limits what is altered, so that no timeout can break it and no waiting can keep it. */
@@ -570,88 +570,6 @@ public final class Spec<P> {
          */
         public void after(Class<?> round, Class<?>... more) {
             holds.accept(added(named, round, more));
-        }
-    }
-
-    /**
-     * Adds what a part states to a specification of its sequence, with the part's source lines.
-     *
-     * @param <P> the sequence
-     * @hidden
-     */
-    @Internal
-    public record OfPart<P>(Spec<P> spec) {
-        /** Adds a constraint. */
-        public void constrain(Constraint<P> it) {
-            spec.constraints.add(it);
-        }
-
-        /** Adds a condition on initial states. */
-        public void given(Assumption<P> it) {
-            spec.given.add(it);
-        }
-
-        /** Adds an assumption, which the enforced condition may have to imply. */
-        public void assume(Assumption<P> it, boolean isAwaited) {
-            spec.assumptions.add(it);
-            if (!isAwaited && !it.toleratesLoss()) {
-                spec.unawaited.add(it.name());
-            }
-        }
-
-        /** Whether an enforced condition has to imply the assumption. */
-        public boolean isAwaited(Assumption<?> it) {
-            return !it.toleratesLoss() && !spec.unawaited.contains(it.name());
-        }
-
-        /** Sets the enforced condition. */
-        public void enforce(Enforced<P> it) {
-            spec.enforced = it;
-        }
-
-        /** Adds a claim; a step claim becomes a lemma. */
-        public void claim(Claim<P> it) {
-            spec.claims.add(it);
-            if (it.kind() == Claim.Kind.STEP) {
-                spec.lemmas.add(it.name());
-            }
-        }
-
-        /** Adds guidance for something that was added. */
-        public void guide(Guide<P> it) {
-            spec.names.add(it.claim());
-            spec.guides.add(it);
-        }
-
-        /** Adds a termination. */
-        public void termination(
-                String name,
-                StackTraceElement where,
-                Optional<Claim.OfState<P>> start,
-                List<GoodPhases.Link<P>> links) {
-            GoodPhases<P> phases = new GoodPhases<>(name, where, start, links);
-            phases.isOfPart = true;
-            spec.terminations.add(phases);
-        }
-
-        /** Claims each termination that was added again, with another goal. */
-        public static <P> void terminate(Spec<P> spec, String name, StateClaim<P> goal) {
-            List<GoodPhases<P>> known =
-                    spec.terminations.stream().filter(it -> it.isOfPart).toList();
-            StackTraceElement where = caller();
-            if (known.isEmpty()) {
-                throw new ProtocolException("termination \"" + name + "\" at " + ProtocolException.place(where)
-                        + ": the second part claims no termination; state one there, or use spec.termination");
-            }
-            for (GoodPhases<P> phases : known) {
-                List<GoodPhases.Link<P>> links = new ArrayList<>(phases.links());
-                links.add(new GoodPhases.Link<>(
-                        links.remove(links.size() - 1).conditions(), "the goal is reached", goal, where));
-                Spec<P> one = new Spec<>(spec.phase);
-                one.terminations.add(new GoodPhases<>(
-                        known.size() == 1 ? name : name + " (" + phases.name() + ")", where, phases.start(), links));
-                spec.include(one, any -> true);
-            }
         }
     }
 }

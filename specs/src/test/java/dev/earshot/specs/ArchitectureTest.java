@@ -10,12 +10,18 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Set;
 
 @AnalyzeClasses(packages = "dev.earshot.specs", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
+
+    @ArchTest
+    static final ArchRule no_list_hides_data = classes()
+            .should(new HiddenData(
+                    Set.of("Attachment$Carrier", "Json$1", "Alterations$1"), Set.of("RoundOrder", "Spec", "Trace")));
 
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files =

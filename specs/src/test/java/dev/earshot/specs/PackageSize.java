@@ -4,6 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.earshot.specs.api.Internal;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -17,7 +18,10 @@ public final class PackageSize extends ArchCondition<JavaClass> {
         this.most = most;
     }
 
-    /** At most so many files. Not counted: {@code package-info}, and deprecated types, which cannot be moved. */
+    /**
+     * At most so many files. Not counted: {@code package-info}, deprecated types, and the internal types beside an API,
+     * whose own types cannot move to make room.
+     */
     public static PackageSize atMost(int files) {
         return new PackageSize(files);
     }
@@ -26,7 +30,8 @@ public final class PackageSize extends ArchCondition<JavaClass> {
     public void check(JavaClass type, ConditionEvents events) {
         if (type.isTopLevelClass()
                 && !type.getSimpleName().equals("package-info")
-                && !type.isAnnotatedWith(Deprecated.class)) {
+                && !type.isAnnotatedWith(Deprecated.class)
+                && !type.isAnnotatedWith(Internal.class)) {
             files.merge(type.getPackageName(), 1, Integer::sum);
         }
     }

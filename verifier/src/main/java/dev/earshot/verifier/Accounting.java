@@ -9,7 +9,6 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.obligation.Obligations;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,43 +28,6 @@ import org.jspecify.annotations.NullMarked;
 public final class Accounting {
     private Accounting() {}
 
-    /** Verdicts that carry what was stated and asked, since the components of a released record are fixed. */
-    private static final class Verdicts extends AbstractList<ClaimReport> {
-        private final List<ClaimReport> verdicts;
-        private final List<Account.Entry> stated;
-        private final Set<String> asked;
-        private final Map<String, String> rounds = new HashMap<>();
-        private final String nothingClaimed;
-        private final Optional<Inferred> inferred;
-        private final List<Liveness> liveness;
-
-        Verdicts(
-                Protocol<?> protocol,
-                Set<String> asked,
-                List<ClaimReport> verdicts,
-                Optional<Inferred> inferred,
-                List<Liveness> liveness) {
-            this.liveness = List.copyOf(liveness);
-            this.verdicts = List.copyOf(verdicts);
-            this.stated = Account.of(protocol.spec()).entries();
-            this.inferred = inferred;
-            this.asked = Set.copyOf(asked);
-            this.nothingClaimed = stated.isEmpty() ? Wording.nothingClaimed(protocol) : "";
-            inferred.ifPresent(it -> rounds.putAll(it.rounds()));
-            stated.forEach(claim -> rounds.put(claim.name(), Wording.rounds(protocol.spec(), claim.name())));
-        }
-
-        @Override
-        public ClaimReport get(int index) {
-            return verdicts.get(index);
-        }
-
-        @Override
-        public int size() {
-            return verdicts.size();
-        }
-    }
-
     /** The claims of a report on code that cannot be read. */
     public static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked, Map<String, Trace> refuting) {
         Map<String, String> kinds = new HashMap<>();
@@ -83,7 +45,7 @@ public final class Accounting {
                 new Verdict.Refuted(run, List.of()),
                 "",
                 List.of())));
-        return new Verdicts(protocol, asked, refuted, Optional.empty(), List.of());
+        return ReportDetails.of(protocol, asked, Optional.empty(), List.of()).attachTo(refuted);
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
@@ -107,11 +69,7 @@ public final class Accounting {
                     "",
                     List.of()));
         }
-        return new Verdicts(protocol, asked, all, inferred, liveness);
-    }
-
-    static List<ClaimReport> copyOf(List<ClaimReport> claims) {
-        return claims instanceof Verdicts ? claims : List.copyOf(claims);
+        return ReportDetails.of(protocol, asked, inferred, liveness).attachTo(all);
     }
 
     /** Whether this name asks that no operation fails. */
@@ -122,10 +80,11 @@ public final class Accounting {
     /** A new account of the report. In one that a program has put together, the kinds tell the author's claims. */
     public static Account of(Report report) {
         Account account = Account.empty();
-        if (report.claims() instanceof Verdicts known) {
-            known.stated.forEach(claim -> account.add(claim.name(), claim.kind()));
-            account.select(known.asked);
-            if (known.asked.stream().anyMatch(Accounting::isDefinedness)) {
+        ReportDetails known = ReportDetails.of(report).orElse(null);
+        if (known != null) {
+            known.stated().forEach(claim -> account.add(claim.name(), claim.kind()));
+            account.select(known.asked());
+            if (known.asked().stream().anyMatch(Accounting::isDefinedness)) {
                 account.allowNoClaims();
             }
         } else {
@@ -173,23 +132,26 @@ public final class Accounting {
 
     /** The line that says so, with the likely slip. */
     public static String nothingClaimed(Report report) {
-        return report.claims() instanceof Verdicts known
-                ? known.nothingClaimed
-                : Wording.nothingClaimed(report.protocol(), "give " + report.className() + " a nested Specification");
+        return ReportDetails.of(report)
+                .map(ReportDetails::nothingClaimed)
+                .orElse(Wording.nothingClaimed(
+                        report.protocol(), "give " + report.className() + " a nested Specification"));
     }
 
     /** The rounds that a verdict is limited to, as in {@code after Vote}; empty for all rounds. */
     public static String rounds(Report report, ClaimReport claim) {
-        return report.claims() instanceof Verdicts known ? known.rounds.getOrDefault(claim.name(), "") : "";
+        return ReportDetails.of(report)
+                .map(known -> known.rounds().getOrDefault(claim.name(), ""))
+                .orElse("");
     }
 
     /** What inference has contributed; empty if the verdicts are those from the stated invariants. */
     public static Optional<Inferred> inferred(Report report) {
-        return report.claims() instanceof Verdicts known ? known.inferred : Optional.empty();
+        return ReportDetails.of(report).flatMap(ReportDetails::inferred);
     }
 
     /** What the proved termination claims need of a real network, in the order stated. */
     public static List<Liveness> liveness(Report report) {
-        return report.claims() instanceof Verdicts known ? known.liveness : List.of();
+        return ReportDetails.of(report).map(ReportDetails::liveness).orElse(List.of());
     }
 }

@@ -5,10 +5,11 @@ import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Part;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +19,15 @@ import java.util.Optional;
 public final class Extract {
     private final String className;
     private final List<Refusal> refusals;
-    private final Optional<TransitionSystem> system;
-    private final List<Obligation> obligations;
+    private final Optional<RoundSystem> system;
+    private final List<ProofObligation> obligations;
 
     private Extract(String className, Reading reading) {
         this.className = className;
         this.refusals = reading.refusals().stream()
                 .map(refusal -> new Refusal(Internals.place(className, refusal.where()), refusal.toString()))
                 .toList();
-        this.system = reading.system();
+        this.system = reading.system().map(TransitionSystem::model);
         this.obligations = system.map(Obligations::of).orElse(List.of());
     }
 
@@ -42,7 +43,7 @@ public final class Extract {
 
     /** The relations as text, ending in a newline; empty if the code was refused. */
     public String relations() {
-        return system.map(TransitionSystem::print).orElse("");
+        return system.map(RoundSystem::print).orElse("");
     }
 
     /** The obligations, in the order in which reports show it. */
@@ -69,7 +70,7 @@ public final class Extract {
      * @throws IllegalArgumentException if there is no such goal
      */
     public List<Part.Way> ways(Goal goal) {
-        Obligation wanted = obligations.stream()
+        ProofObligation wanted = obligations.stream()
                 .filter(obligation -> obligation.name().equals(goal.name()))
                 .findFirst()
                 .orElseThrow(

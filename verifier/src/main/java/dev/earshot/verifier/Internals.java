@@ -3,7 +3,7 @@ package dev.earshot.verifier;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
 import dev.earshot.verifier.smt.Evidence;
@@ -58,7 +58,7 @@ public final class Internals {
 
     /** What a second solver says of these proofs. */
     public static SecondOpinion opinion(
-            Workers workers, SecondSolver solver, Prover prover, Map<Obligation, Certificate> proofs) {
+            Workers workers, SecondSolver solver, Prover prover, Map<ProofObligation, Certificate> proofs) {
         List<SecondOpinion> opinions = workers.all(
                 List.copyOf(proofs.entrySet()),
                 proof -> "second solver: " + proof.getKey().name(),
@@ -67,7 +67,7 @@ public final class Internals {
     }
 
     private static SecondOpinion opinion(
-            SecondSolver solver, Prover prover, Obligation obligation, Certificate certificate) {
+            SecondSolver solver, Prover prover, ProofObligation obligation, Certificate certificate) {
         try {
             return SecondOpinion.of(solver, obligation.name(), Evidence.of(prover, certificate));
         } catch (InterruptedException e) {

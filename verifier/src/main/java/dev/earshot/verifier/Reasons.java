@@ -6,14 +6,14 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.PremiseCheck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,21 +74,21 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
             return new Reasons(Extract.of(reader, protocol).refusals(), List.of(), List.of(), List.of());
         }
         Prover prover = new Prover(options.proving());
-        TransitionSystem stated = reading.system().get();
-        TransitionSystem system = RoutineInvariants.added(reader, protocol, stated, prover);
+        RoundSystem stated = reading.system().get().model();
+        RoundSystem system = RoutineInvariants.added(reader, protocol, stated, prover);
         Session session = new Session(system, prover);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
-            List<Obligation> obligations = session.obligations();
-            new PremiseCheck<>(protocol, reading.read().orElseThrow(), stated, system, obligations)
+            List<ProofObligation> obligations = session.proofObligations();
+            new PremiseCheck<>(protocol, reading.read().orElseThrow().model(), stated, system, obligations)
                     .run(reading.constants(), options.validationSeed(), options.validationCases(), prover::isCancelled);
             List<Optional<Set<String>>> used =
-                    workers.all(obligations, Obligation::name, obligation -> used(session, obligation));
+                    workers.all(obligations, ProofObligation::name, obligation -> used(session, obligation));
             return new Explained(system, obligations, used).reasons();
         }
     }
 
     /** The labels of the hypotheses that are enough; empty if there is no proof. */
-    private static Optional<Set<String>> used(Session session, Obligation obligation) {
+    private static Optional<Set<String>> used(Session session, ProofObligation obligation) {
         for (Sequent sequent : obligation.alternatives()) {
             if (session.prove(sequent) instanceof Outcome.Proved proof) {
                 Set<String> labels = new LinkedHashSet<>();
@@ -102,14 +102,14 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
     }
 
     /** Sorts what was used by claims. */
-    private record Explained(TransitionSystem system, List<Obligation> obligations, List<Optional<Set<String>>> used) {
+    private record Explained(RoundSystem system, List<ProofObligation> obligations, List<Optional<Set<String>>> used) {
         Reasons reasons() {
             Map<String, Reason> all = new LinkedHashMap<>();
-            for (Obligation obligation : obligations) {
+            for (ProofObligation obligation : obligations) {
                 all.computeIfAbsent(obligation.claim(), this::reason);
             }
             List<String> assumptions =
-                    system.assumptions().stream().map(StatedClaim::name).toList();
+                    system.assumptions().stream().map(GuidedClaim::name).toList();
             List<Reason> claims = all.values().stream()
                     .filter(reason -> !assumptions.contains(reason.claim()))
                     .toList();
@@ -128,8 +128,8 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
                     assumptions.stream().filter(name -> !assumed.contains(name)).toList());
         }
 
-        private List<String> names(Predicate<StatedClaim> which) {
-            return system.claims().stream().filter(which).map(StatedClaim::name).toList();
+        private List<String> names(Predicate<GuidedClaim> which) {
+            return system.claims().stream().filter(which).map(GuidedClaim::name).toList();
         }
 
         /** The invariants on which other claims rest, and those on which these rest, and so on. */
@@ -152,9 +152,9 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         }
 
         private Reason reason(String claim) {
-            List<StatedClaim> given = new ArrayList<>(system.assumptions());
+            List<GuidedClaim> given = new ArrayList<>(system.assumptions());
             given.addAll(system.constraints());
-            List<StatedClaim> invariants = new ArrayList<>(system.presence());
+            List<GuidedClaim> invariants = new ArrayList<>(system.presence());
             system.claims().stream()
                     .filter(each -> (each.isInvariant() || each.isLemma())
                             && !each.name().equals(claim))
@@ -169,9 +169,9 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         }
 
         /** Those of these claims that the proofs of one claim used, with the rounds of those proofs. */
-        private Map<String, List<String>> used(String claim, List<StatedClaim> stated) {
+        private Map<String, List<String>> used(String claim, List<GuidedClaim> stated) {
             Map<String, List<String>> rounds = new LinkedHashMap<>();
-            for (StatedClaim each : stated) {
+            for (GuidedClaim each : stated) {
                 Set<String> in = new LinkedHashSet<>();
                 for (int i = 0; i < obligations.size(); i++) {
                     if (obligations.get(i).claim().equals(claim)

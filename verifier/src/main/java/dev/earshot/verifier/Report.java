@@ -1,7 +1,7 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.api.Attachment;
 import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.scope.Premise;
 import dev.earshot.verifier.scope.VerdictScope;
 import java.time.Duration;
@@ -14,6 +14,9 @@ import java.util.Optional;
 
 /**
  * All that one verification found out about one protocol.
+ *
+ * <p>A report that is built from a copy of {@code claims()} no longer knows which claims were selected or what was
+ * inferred, so its exit code can differ. With a copy of {@code notes()}, a summary shows all notes.
  *
  * @param protocol the simple name of its class
  * @param className the name of its class
@@ -206,8 +209,8 @@ public record Report(
     public Report {
         rounds = List.copyOf(rounds);
         refusals = List.copyOf(refusals);
-        claims = Accounting.copyOf(claims);
-        notes = ReportNotes.joined(List.of(notes));
+        claims = Attachment.copyOf(claims);
+        notes = Attachment.copyOf(notes);
         explored = List.copyOf(explored);
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     }

@@ -1,10 +1,10 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.api.Attachment;
 import dev.earshot.verifier.SecondSolver.Answer;
 import dev.earshot.verifier.smt.Evidence;
 import dev.earshot.verifier.smt.script.Derivation;
 import dev.earshot.verifier.smt.script.Script;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
  * What a second solver says of the proofs.
  *
  * @param solver its name
- * @param opinions one for each obligation that was proved
+ * @param opinions one for each obligation that was proved; a copy of this list loses the counts of derived clauses
  */
 public record SecondOpinion(String solver, List<Opinion> opinions) {
     /** Copies the list. */
     public SecondOpinion {
-        opinions = opinions instanceof Counted ? opinions : List.copyOf(opinions);
+        opinions = Attachment.copyOf(opinions);
     }
 
     /** Whether the second solver confirms the proof. */
@@ -89,42 +89,25 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
 
     /** How many of the clauses that the proofs used were derived by the kernel; a clause counts once in each part. */
     public int derived() {
-        return opinions instanceof Counted counted ? counted.derived : 0;
+        return Attachment.of(opinions, Clauses.class).map(Clauses::derived).orElse(0);
     }
 
     /** How many of them were not derived. No proof with such a clause is confirmed. */
     public int notDerived() {
-        return opinions instanceof Counted counted ? counted.notDerived : 0;
+        return Attachment.of(opinions, Clauses.class).map(Clauses::notDerived).orElse(0);
     }
 
-    /** Immutable opinions with the counts of their clauses, since a further component would break record patterns. */
-    private static final class Counted extends AbstractList<Opinion> {
-        private final List<Opinion> opinions;
-        private final int derived;
-        private final int notDerived;
+    private record Clauses(int derived, int notDerived) {}
 
-        Counted(List<Opinion> opinions, int derived, int notDerived) {
-            this.opinions = List.copyOf(opinions);
-            this.derived = derived;
-            this.notDerived = notDerived;
-        }
-
-        @Override
-        public Opinion get(int index) {
-            return opinions.get(index);
-        }
-
-        @Override
-        public int size() {
-            return opinions.size();
-        }
+    private static List<Opinion> counted(List<Opinion> opinions, int derived, int notDerived) {
+        return Attachment.attach(opinions, new Clauses(derived, notDerived));
     }
 
     /** The opinions of one solver as one. */
     static SecondOpinion joined(String solver, List<SecondOpinion> all) {
         return new SecondOpinion(
                 solver,
-                new Counted(
+                counted(
                         all.stream().flatMap(it -> it.opinions().stream()).toList(),
                         all.stream().mapToInt(SecondOpinion::derived).sum(),
                         all.stream().mapToInt(SecondOpinion::notDerived).sum()));
@@ -163,7 +146,7 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
                         .filter(it -> answers.get(it) == Answer.SATISFIABLE)
                         .toList());
         int derived = evidence.derivations().size() - ofClauses.size();
-        return new SecondOpinion(solver.name(), new Counted(List.of(opinion), derived, ofClauses.size()));
+        return new SecondOpinion(solver.name(), counted(List.of(opinion), derived, ofClauses.size()));
     }
 
     private record Doubt(Outcome outcome, String why) {}

@@ -4,18 +4,37 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
 import dev.earshot.specs.PackageSize;
+import java.util.Set;
 
 @AnalyzeClasses(packages = "dev.earshot.verifier", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
+
+    @ArchTest
+    static final ArchRule no_list_hides_data = classes()
+            .should(new HiddenData(
+                    Set.of(),
+                    Set.of(
+                            "TransitionSystem",
+                            "RoundSystem",
+                            "StatedClaim",
+                            "Obligation",
+                            "ProofObligation",
+                            "Report",
+                            "ReportDetails",
+                            "ReportNotes",
+                            "SecondOpinion",
+                            "Exploration$Summary")));
 
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
@@ -172,4 +191,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("..verifier.pipeline", "..verifier.runs", "..verifier.explore..", "..verifier.advice");
+
+    @ArchTest
+    static final ArchRule the_prover_works_on_its_own_model_and_not_on_the_released_views = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.](TransitionSystem|RoundSystem|GoodRounds|RoundChain|Obligation|ProofObligation)")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "a view is built or read",
+                    access -> access.getTargetOwner().getName().matches(".*[.](TransitionSystem|GoodRounds|Obligation)")
+                            && !access.getName().equals("model")));
 }

@@ -15,7 +15,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.BranchCases;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
@@ -32,18 +32,18 @@ class BranchCasesTest {
 
     private final Prover prover = new Prover(Settings.USUAL);
 
-    private static TransitionSystem read() {
-        return Reader.create().read(NEEDLES).read().orElseThrow();
+    private static RoundSystem read() {
+        return Reader.create().read(NEEDLES).read().orElseThrow().model();
     }
 
-    private static Validator<Needles> validated(TransitionSystem system) {
+    private static Validator<Needles> validated(RoundSystem system) {
         Validator<Needles> validator = new Validator<>(NEEDLES, system, Set.of(), SEED);
         validator.runRandom(CASES);
         return validator;
     }
 
     /** What a reader would give that mistakes one {@code ==} for {@code <=} in the update of the field. */
-    private static TransitionSystem mistaken(TransitionSystem system, String field, String compared) {
+    private static RoundSystem mistaken(RoundSystem system, String field, String compared) {
         RoundRelation round = system.rounds().get(0);
         List<Layout.Update> updates = new ArrayList<>();
         for (Layout.Update update : round.updates()) {
@@ -74,7 +74,7 @@ class BranchCasesTest {
                 round.waiting(),
                 round.isOutputRead(),
                 round.branches());
-        return new TransitionSystem(
+        return new RoundSystem(
                 system.name(),
                 system.variables(),
                 system.parameters(),
@@ -85,7 +85,8 @@ class BranchCasesTest {
                 system.assumptions(),
                 system.enforced(),
                 system.claims(),
-                system.terminations());
+                system.terminations(),
+                system.sequencing());
     }
 
     private static Term confused(Term part, String compared) {
@@ -116,7 +117,7 @@ class BranchCasesTest {
     @Test
     void an_error_that_only_such_a_case_shows_is_seen() {
         for (String[] each : new String[][] {{"found", "e"}, {"heard", "d"}}) {
-            TransitionSystem mistaken = mistaken(read(), each[0], each[1]);
+            RoundSystem mistaken = mistaken(read(), each[0], each[1]);
             Validator<Needles> validator = new Validator<>(NEEDLES, mistaken, Set.of(), SEED);
             assertThatCode(() -> validator.runRandom(CASES)).as("seed " + SEED).doesNotThrowAnyException();
 

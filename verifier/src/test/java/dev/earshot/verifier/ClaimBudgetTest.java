@@ -120,7 +120,9 @@ class ClaimBudgetTest {
     }
 
     private static Sequent sequent(Protocol<?> protocol, String obligation) {
-        return Obligations.of(Reader.create().read(protocol).system().orElseThrow()).stream()
+        return Obligations.of(
+                        Reader.create().read(protocol).system().orElseThrow().model())
+                .stream()
                 .filter(it -> it.name().equals(obligation))
                 .findFirst()
                 .orElseThrow()

@@ -72,7 +72,7 @@ class ConditionsTest {
     }
 
     private static List<String> of(Protocol<?> protocol) {
-        return Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
+        return Obligations.of(Reader.create().read(protocol).orElseThrow().model()).stream()
                 .filter(it -> it.claim().equals(Obligations.DEFINEDNESS))
                 .filter(it -> !it.name().startsWith("Only "))
                 .filter(it -> it.kind() == Obligation.Kind.DEFINED || it.kind() == Obligation.Kind.IN_RANGE)

@@ -14,13 +14,13 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -355,7 +355,8 @@ class CountingProofsTest {
 
     /** The obligations that are not proved in the attempt with this number. */
     private static List<String> open(Protocol<?> protocol, int attempt) {
-        TransitionSystem system = Reader.create().read(protocol).system().orElseThrow();
+        RoundSystem system =
+                Reader.create().read(protocol).system().orElseThrow().model();
         Settings usual = Settings.USUAL;
         Settings.Attempt alone =
                 new Settings.Attempt(usual.attempts().get(attempt).tier(), Effort.USUAL, 0);
@@ -363,7 +364,7 @@ class CountingProofsTest {
         return Obligations.of(system).stream()
                 .filter(obligation -> obligation.alternatives().stream()
                         .noneMatch(sequent -> prover.proveForAll(sequent) instanceof Outcome.Proved))
-                .map(Obligation::name)
+                .map(ProofObligation::name)
                 .toList();
     }
 

@@ -22,7 +22,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.Forms;
 import dev.earshot.verifier.validation.Validator;
@@ -91,12 +91,12 @@ class FormsTest {
 
     private static final Protocol<?> VOTER = Protocol.of(Voter.class, Map.of());
     private static final Reading READING = Reader.create().read(VOTER);
-    private static final TransitionSystem READ = READING.read().orElseThrow();
-    private static final TransitionSystem PROVED = READING.system().orElseThrow();
+    private static final RoundSystem READ = READING.read().orElseThrow().model();
+    private static final RoundSystem PROVED = READING.system().orElseThrow().model();
     private static final Prover PROVER = new Prover(Options.usual().proving());
 
     /** The system that is proved, with the inner of two questions to the mailbox asked of everybody. */
-    private static TransitionSystem forgetful() {
+    private static RoundSystem forgetful() {
         RoundRelation round = PROVED.rounds().get(0);
         List<Layout.Update> updates = new ArrayList<>();
         for (Layout.Update update : round.updates()) {
@@ -123,7 +123,7 @@ class FormsTest {
                 round.waiting(),
                 round.isOutputRead(),
                 round.branches());
-        return new TransitionSystem(
+        return new RoundSystem(
                 PROVED.name(),
                 PROVED.variables(),
                 PROVED.parameters(),
@@ -134,7 +134,8 @@ class FormsTest {
                 PROVED.assumptions(),
                 PROVED.enforced(),
                 PROVED.claims(),
-                PROVED.terminations());
+                PROVED.terminations(),
+                PROVED.sequencing());
     }
 
     /** Being heard of is taken for granted where it is asked within what is compared with a number. */
@@ -181,7 +182,7 @@ class FormsTest {
 
     @Test
     void the_form_that_is_proved_is_compared_with_the_running_code() {
-        TransitionSystem forgetful = forgetful();
+        RoundSystem forgetful = forgetful();
 
         assertThat(Validator.validate(VOTER, PROVED, 1, 300).comparisons()).isGreaterThan(1_000);
         assertThatThrownBy(() -> Validator.validate(VOTER, forgetful, 1, 300))
@@ -190,7 +191,7 @@ class FormsTest {
     }
 
     /** Returns how many formulas differ in form. */
-    private static int compare(Prover prover, TransitionSystem read, TransitionSystem proved, List<String> open) {
+    private static int compare(Prover prover, RoundSystem read, RoundSystem proved, List<String> open) {
         List<Forms.Equivalence> parts = Forms.of(read, proved);
         parts.forEach(part -> part.gap(prover).ifPresent(open::add));
         return parts.stream().mapToInt(Forms.Equivalence::formulas).sum();

@@ -14,6 +14,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -238,10 +239,11 @@ class RangesTest {
             Supplier<P> process, Specification<P> specification) {
         return Obligations.of(Reader.create()
                         .read(Protocol.of(process, specification))
-                        .orElseThrow())
+                        .orElseThrow()
+                        .model())
                 .stream()
                 .filter(it -> it.kind() == Obligation.Kind.IN_RANGE)
-                .map(Obligation::name)
+                .map(ProofObligation::name)
                 .map(name -> name.replaceFirst(" at RangesTest.java:\\d+", ""))
                 .toList();
     }

@@ -107,7 +107,7 @@ record ExploredRuns(
         if (isVerbose) {
             text.append("  first reached after 0, 1, … rounds: " + byRound(tally) + sum(tally) + "\n");
         }
-        (isVerbose ? notes() : ReportNotes.forAuthors(notes()))
+        (isVerbose ? notes().all() : notes().forAuthors())
                 .forEach(note -> text.append("  note: ").append(note).append('\n'));
         undecided().forEach(line -> text.append("  undecided: ").append(line).append('\n'));
         needs.forEach(need -> text.append("  ").append(needed(need)).append('\n'));
@@ -117,11 +117,11 @@ record ExploredRuns(
         return text.toString();
     }
 
-    private List<String> notes() {
+    private ReportNotes notes() {
         List<String> notes = new ArrayList<>();
         valuesNeeded.note(options.values()).ifPresent(notes::add);
         Wording.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
-        return ReportNotes.joined(List.of(summary().notes(), notes));
+        return ReportNotes.of(summary().notes()).and(notes);
     }
 
     private String refuted(Kept each) {
@@ -265,7 +265,7 @@ record ExploredRuns(
         data.put("byRound", tally.byRound());
         data.put("localStates", tally.localStates());
         data.put("claims", summary().claims().stream().map(this::claim).toList());
-        data.put("notes", notes());
+        data.put("notes", notes().all());
         data.put("undecided", undecided());
         data.put("needs", needs.stream().map(this::need).toList());
         data.put("refutations", kept.stream().map(this::refutation).toList());
@@ -321,7 +321,7 @@ record ExploredRuns(
         List<Long> byRound = summary().tally().byRound();
         page.bars("States first reached, by round", byRound);
         picture.ifPresent(it -> it.show(page, exploration));
-        notes().forEach(note -> page.paragraph("Note: " + note + "."));
+        notes().all().forEach(note -> page.paragraph("Note: " + note + "."));
         undecided().forEach(line -> page.paragraph("Undecided: " + line + "."));
         needs.forEach(need -> page.paragraph(needed(need) + "."));
         List<String> rounds = RoundNames.of(protocol.rounds());

@@ -114,7 +114,7 @@ public final class InferCommand extends Question {
         found.statements().forEach(statement -> text.append(statement).append('\n'));
         text.append(found.statements().isEmpty() ? "" : "\n")
                 .append(reports.summary())
-                .append(verbose ? ReportNotes.selfChecks(found.report().notes()) : "")
+                .append(verbose ? ReportNotes.of(found.report().notes()).selfChecks() : "")
                 .append('\n')
                 .append(advice(exit, found));
         Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));

@@ -263,7 +263,11 @@ public final class VerifyCommand implements Command {
                 console.out()
                         .print((obligations
                                         ? one.text()
-                                        : one.summary() + (verbose ? ReportNotes.selfChecks(report.notes()) : ""))
+                                        : one.summary()
+                                                + (verbose
+                                                        ? ReportNotes.of(report.notes())
+                                                                .selfChecks()
+                                                        : ""))
                                 + "\n");
                 console.out().flush();
             }

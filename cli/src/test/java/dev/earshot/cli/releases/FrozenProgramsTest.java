@@ -204,7 +204,9 @@ class FrozenProgramsTest {
     void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
         try (URLClassLoader loader = Release.loader(Release.FIRST.compiled())) {
             Protocol<?> protocol = Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
-            Sequent kept = Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
+            Sequent kept = Obligations.of(
+                            Reader.create().read(protocol).orElseThrow().model())
+                    .stream()
                     .filter(it -> it.name().equals("Vote keeps: a decision has two thirds behind it"))
                     .findFirst()
                     .orElseThrow()

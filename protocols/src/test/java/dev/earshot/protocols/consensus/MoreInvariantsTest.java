@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -42,16 +42,20 @@ class MoreInvariantsTest {
 
     /** What is claimed of decisions, if the round in which votes are counted is not proved to keep it. */
     private static List<String> open(Protocol<?> protocol) {
-        List<Obligation> kept = Obligations.of(
-                        Reader.create().read(protocol).system().orElseThrow())
-                .stream()
-                .filter(obligation -> obligation.name().startsWith("Vote keeps: a decision "))
-                .toList();
+        List<ProofObligation> kept =
+                Obligations.of(Reader.create()
+                                .read(protocol)
+                                .system()
+                                .orElseThrow()
+                                .model())
+                        .stream()
+                        .filter(obligation -> obligation.name().startsWith("Vote keeps: a decision "))
+                        .toList();
         assertThat(kept).isNotEmpty();
         Prover prover = new Prover(Settings.USUAL);
         return kept.stream()
                 .filter(obligation -> !(prover.prove(obligation.alternatives().get(0)) instanceof Outcome.Proved))
-                .map(Obligation::name)
+                .map(ProofObligation::name)
                 .toList();
     }
 

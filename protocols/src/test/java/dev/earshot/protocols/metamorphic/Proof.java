@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
@@ -36,12 +37,14 @@ record Proof(Sequent sequent, int least, Outcome outcome, long units, Set<Strate
         Reading reading = reader.read(protocol);
         assertThat(reading.refusals()).as(protocol.name()).isEmpty();
         Session session = new Session(
-                RoutineInvariants.added(reader, protocol, reading.system().orElseThrow(), PROVER), PROVER);
-        List<Obligation> obligations = session.obligations().stream()
+                RoutineInvariants.added(
+                        reader, protocol, reading.system().orElseThrow().model(), PROVER),
+                PROVER);
+        List<ProofObligation> obligations = session.proofObligations().stream()
                 .filter(it -> it.kind() != Obligation.Kind.POSSIBLE)
                 .toList();
         List<Proof> proofs = new ArrayList<>();
-        for (Obligation obligation : obligations) {
+        for (ProofObligation obligation : obligations) {
             if (areProved(proofs)) {
                 proofs.add(of(obligation.alternatives().get(0), session.groups().least(), Strategy.TABLE));
             }

@@ -33,7 +33,10 @@ class AllMutantsTest {
     private static void judge(Entry entry, int slice) {
         Judge judge = JUDGES.computeIfAbsent(
                 entry.name(),
-                name -> new Judge(Reader.create().read(entry.load(4, Map.of())).orElseThrow()));
+                name -> new Judge(Reader.create()
+                        .read(entry.load(4, Map.of()))
+                        .orElseThrow()
+                        .model()));
         List<Mutant> mutants = judge.mutants();
         RecordedFates fates = new RecordedFates(entry.name());
         // each algorithm starts at another slice, or the first slices would be the longest

@@ -2,15 +2,15 @@ package dev.earshot.protocols.mutation;
 
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,10 +45,10 @@ final class Judge {
     private final List<Mutant> mutants;
 
     /** For the mutants of this algorithm. */
-    Judge(TransitionSystem system) {
+    Judge(RoundSystem system) {
         original = new Original(system, this::isObvious, this::isProved);
         mutants = Mutations.of(system);
-        for (Obligation obligation : Obligations.of(system)) {
+        for (ProofObligation obligation : Obligations.of(system)) {
             unchanged.add(sequent(obligation));
             unchanged.add(obligation.consistent());
         }
@@ -82,28 +82,28 @@ final class Judge {
             throw new IllegalArgumentException("mutant \"" + mutant.name() + "\" is from another reading of "
                     + mutant.system().name() + "; take it from this judge's mutants()");
         }
-        List<Obligation> obligations = mutant.obligations();
+        List<ProofObligation> obligations = mutant.obligations();
         Optional<Fate> refuted = refuted(mutant, obligations, prover, 1, SMALL);
         if (refuted.isPresent()) {
             return refuted.get();
         }
         Set<List<Sequent.Labelled>> premises = new HashSet<>();
-        for (Obligation obligation : obligations) {
+        for (ProofObligation obligation : obligations) {
             List<Sequent.Labelled> own = obligation.consistent();
             if (premises.add(own) && !cached(own, possible, own, () -> isPossible(obligation))) {
                 return new Fate.Vacuous(obligation.name());
             }
         }
-        List<Obligation> hard = obligations.stream()
+        List<ProofObligation> hard = obligations.stream()
                 .filter(each -> !isObvious(sequent(each)) && !original.proves(each))
                 .toList();
         // a proof that fails costs far more than a glance at the next groups
         return refuted(mutant, hard, doubter, SMALL + 1, MEDIUM).orElseGet(() -> verified(mutant, hard));
     }
 
-    private Fate verified(Mutant mutant, List<Obligation> obligations) {
-        List<Obligation> open = new ArrayList<>();
-        for (Obligation obligation : obligations) {
+    private Fate verified(Mutant mutant, List<ProofObligation> obligations) {
+        List<ProofObligation> open = new ArrayList<>();
+        for (ProofObligation obligation : obligations) {
             Outcome outcome = patient.prove(sequent(obligation));
             if (outcome instanceof Outcome.Refuted refuted) {
                 return doubted(mutant, obligation, refuted.n(), refuted.structure());
@@ -126,9 +126,10 @@ final class Judge {
         return isObvious(sequent) || patient.prove(sequent) instanceof Outcome.Proved;
     }
 
-    private Optional<Fate> refuted(Mutant mutant, List<Obligation> obligations, Prover searcher, int least, int most) {
+    private Optional<Fate> refuted(
+            Mutant mutant, List<ProofObligation> obligations, Prover searcher, int least, int most) {
         for (int n = least; n <= most; n++) {
-            for (Obligation obligation : obligations) {
+            for (ProofObligation obligation : obligations) {
                 if (search(searcher, sequent(obligation), n) instanceof SearchResult.Found found) {
                     return Optional.of(doubted(mutant, obligation, n, found.structure()));
                 }
@@ -141,7 +142,7 @@ final class Judge {
         return cached(sequent, searches, List.of(searcher, sequent, n), () -> searcher.refute(sequent, n));
     }
 
-    private Fate doubted(Mutant mutant, Obligation obligation, int n, Structure counterexample) {
+    private Fate doubted(Mutant mutant, ProofObligation obligation, int n, Structure counterexample) {
         if (doubter.proveForAll(sequent(obligation)) instanceof Outcome.Proved) {
             throw new AssertionError("mutant \"" + mutant.name() + "\" of "
                     + mutant.system().name() + ": \"" + obligation.name() + "\" is proved for every n, but fails among "
@@ -150,7 +151,7 @@ final class Judge {
         return new Fate.Refuted(obligation.name(), n);
     }
 
-    private boolean isPossible(Obligation obligation) {
+    private boolean isPossible(ProofObligation obligation) {
         for (int n = 1; n <= LARGE; n++) {
             if (!(prover.satisfiable(obligation.name(), obligation.consistent(), n) instanceof SearchResult.None)) {
                 return true;
@@ -159,7 +160,7 @@ final class Judge {
         return false;
     }
 
-    private static Sequent sequent(Obligation obligation) {
+    private static Sequent sequent(ProofObligation obligation) {
         return obligation.alternatives().get(0);
     }
 }

@@ -2,7 +2,8 @@ package dev.earshot.protocols.mutation;
 
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param name what is different, unique in its algorithm
  * @param round the place in the phase of the round that is different; absent if it is what all rounds assume
  */
-record Mutant(String name, OptionalInt round, TransitionSystem system) {
+record Mutant(String name, OptionalInt round, RoundSystem system) {
     private static final Set<Obligation.Kind> OF_ROUNDS =
             Set.of(Obligation.Kind.KEPT, Obligation.Kind.STEP, Obligation.Kind.LINK);
     private static final Set<Obligation.Kind> OF_ASSUMPTIONS = Set.of(
@@ -25,7 +26,7 @@ record Mutant(String name, OptionalInt round, TransitionSystem system) {
             Obligation.Kind.DEFINED);
 
     /** The obligations that the mistake changes; the others are those of the correct algorithm. */
-    List<Obligation> obligations() {
+    List<ProofObligation> obligations() {
         return Obligations.of(system).stream()
                 .filter(it -> (round.isPresent() ? OF_ROUNDS : OF_ASSUMPTIONS).contains(it.kind()))
                 .filter(it -> round.isEmpty() || it.round() == round.getAsInt())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.earshot.protocols.Catalog;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -53,9 +53,10 @@ class MutationTest {
                         + "\" is from another reading of UniformVoting; take it from this judge's mutants()");
     }
 
-    private static TransitionSystem read(String name) {
+    private static RoundSystem read(String name) {
         return Reader.create()
                 .read(Catalog.find(name).orElseThrow().load(4, Map.of()))
-                .orElseThrow();
+                .orElseThrow()
+                .model();
     }
 }

@@ -11,10 +11,11 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,15 +32,15 @@ import java.util.function.UnaryOperator;
  * every choice of a message another one; of each assumption and constraint every number likewise, and all of it left out.
  */
 final class Mutations {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Map<String, Mutant> mutants = new LinkedHashMap<>();
 
-    private Mutations(TransitionSystem system) {
+    private Mutations(RoundSystem system) {
         this.system = system;
     }
 
     /** The mutants, in a fixed order. */
-    static List<Mutant> of(TransitionSystem system) {
+    static List<Mutant> of(RoundSystem system) {
         Mutations mutations = new Mutations(system);
         system.rounds().forEach(mutations::round);
         mutations.stated(system.assumptions(), true);
@@ -198,9 +199,9 @@ final class Mutations {
         put(name, OptionalInt.of(relation.index()), rounds, system.assumptions(), system.constraints());
     }
 
-    private void stated(List<StatedClaim> all, boolean assumed) {
-        for (StatedClaim claim : all) {
-            List<StatedClaim> rest = new ArrayList<>(all);
+    private void stated(List<GuidedClaim> all, boolean assumed) {
+        for (GuidedClaim claim : all) {
+            List<GuidedClaim> rest = new ArrayList<>(all);
             rest.remove(claim);
             state("\"" + claim.name() + "\" is left out", rest, assumed);
             Set<Term> parts = new LinkedHashSet<>();
@@ -210,7 +211,7 @@ final class Mutations {
                     if (other == part) {
                         continue;
                     }
-                    List<StatedClaim> changed = new ArrayList<>(all);
+                    List<GuidedClaim> changed = new ArrayList<>(all);
                     changed.set(all.indexOf(claim), replaced(claim, part, other));
                     state("\"" + claim.name() + "\": " + part + " becomes " + other, changed, assumed);
                 }
@@ -218,15 +219,15 @@ final class Mutations {
         }
     }
 
-    private static StatedClaim replaced(StatedClaim claim, Term part, Term other) {
+    private static GuidedClaim replaced(GuidedClaim claim, Term part, Term other) {
         List<StatedClaim.At> at = claim.at().stream()
                 .map(it -> new StatedClaim.At(
                         it.round(), Rewriting.rewrite(it.formula(), each -> each == part ? other : each), it.defined()))
                 .toList();
-        return new StatedClaim(claim.kind(), claim.name(), claim.where(), at);
+        return new GuidedClaim(claim.kind(), claim.name(), claim.where(), at);
     }
 
-    private void state(String name, List<StatedClaim> changed, boolean assumed) {
+    private void state(String name, List<GuidedClaim> changed, boolean assumed) {
         put(
                 name,
                 OptionalInt.empty(),
@@ -239,9 +240,9 @@ final class Mutations {
             String name,
             OptionalInt round,
             List<RoundRelation> rounds,
-            List<StatedClaim> assumptions,
-            List<StatedClaim> constraints) {
-        TransitionSystem mutant = new TransitionSystem(
+            List<GuidedClaim> assumptions,
+            List<GuidedClaim> constraints) {
+        RoundSystem mutant = new RoundSystem(
                 system.name(),
                 system.variables(),
                 system.parameters(),
@@ -252,7 +253,8 @@ final class Mutations {
                 assumptions,
                 system.enforced(),
                 system.claims(),
-                system.terminations());
+                system.terminations(),
+                system.sequencing());
         // parts that differ in their bound variables only are printed alike
         String unique = name;
         for (int i = 2;

@@ -11,8 +11,9 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
 
 /** The algorithm without a mistake. Most of what a harmless mutant needs is proved for this one, once. */
 final class Original {
-    private final Map<String, Obligation> obligations = new HashMap<>();
+    private final Map<String, ProofObligation> obligations = new HashMap<>();
     private final Map<Sequent, Boolean> valid = new HashMap<>();
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Predicate<Sequent> isObvious;
     private final Predicate<Sequent> isProved;
 
@@ -34,7 +35,7 @@ final class Original {
      * @param isObvious whether a proof is found with little effort
      * @param isProved whether one is found at all
      */
-    Original(TransitionSystem system, Predicate<Sequent> isObvious, Predicate<Sequent> isProved) {
+    Original(RoundSystem system, Predicate<Sequent> isObvious, Predicate<Sequent> isProved) {
         Obligations.of(system).forEach(each -> obligations.put(each.name(), each));
         this.system = system;
         this.isObvious = isObvious;
@@ -42,9 +43,9 @@ final class Original {
     }
 
     /** Whether the same goal is proved here, from premises that all follow from those of the mutant. */
-    boolean proves(Obligation ofMutant) {
+    boolean proves(ProofObligation ofMutant) {
         Sequent mutated = ofMutant.alternatives().get(0);
-        Obligation same = obligations.get(ofMutant.name());
+        ProofObligation same = obligations.get(ofMutant.name());
         if (same == null || !same.alternatives().get(0).goal().equals(mutated.goal())) {
             return false;
         }
@@ -63,7 +64,7 @@ final class Original {
     }
 
     /** Leaves out how the round writes the fields that an invariant or a good round does not speak of. */
-    private Sequent withoutOtherFields(Obligation obligation) {
+    private Sequent withoutOtherFields(ProofObligation obligation) {
         Sequent whole = obligation.alternatives().get(0);
         if (obligation.kind() == Obligation.Kind.STEP) {
             return whole;

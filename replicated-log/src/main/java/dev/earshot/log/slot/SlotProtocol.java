@@ -6,7 +6,6 @@ import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.runtime.codec.ReferenceCodecs;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -38,7 +37,7 @@ public final class SlotProtocol {
     private SlotProtocol(Protocol<?> protocol, int proposal, FastPaths paths) {
         this.protocol = protocol;
         require(
-                RoundOrder.of(protocol.rounds()).opening() == 0,
+                protocol.roundOrder().opening() == 0,
                 "it is a sequence or has opening rounds, and a slot may begin in any phase; take a consensus without them");
         this.rounds = protocol.rounds().size();
         this.pair = pair(protocol);

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Aliases;

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.codec;
 
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package dev.earshot.runtime.codec;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.Scope;
 import java.util.Map;
 
@@ -32,7 +32,7 @@ public final class MessageCodec {
         ValueCodecs codecs = ValueCodecs.of(protocol, values, false, Map.of());
         ValueCodec[] rounds =
                 Inside.messages(protocol, scope).stream().map(codecs::of).toArray(ValueCodec[]::new);
-        return new MessageCodec(rounds, codecs.of(scope.output()), RoundOrder.of(protocol.rounds()));
+        return new MessageCodec(rounds, codecs.of(scope.output()), protocol.roundOrder());
     }
 
     /** The same, with integers for a type parameter, as {@link dev.earshot.specs.lockstep.Inputs} has it. */

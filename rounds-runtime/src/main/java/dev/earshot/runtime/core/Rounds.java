@@ -12,7 +12,7 @@ import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
 import java.util.Optional;

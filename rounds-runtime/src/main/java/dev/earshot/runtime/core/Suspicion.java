@@ -2,7 +2,7 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.Spec;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,7 +29,7 @@ final class Suspicion {
                 && context.script == null
                 && context.synchroniser == null
                 && context.policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY;
-        RoundOrder order = RoundOrder.of(context.protocol.rounds());
+        RoundOrder order = context.protocol.roundOrder();
         this.horizon = allowed ? order.opening() + (long) n * order.perPhase() : 0;
     }
 

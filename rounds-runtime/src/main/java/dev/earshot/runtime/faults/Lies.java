@@ -1,7 +1,8 @@
 package dev.earshot.runtime.faults;
 
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
@@ -22,7 +23,7 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
     /** Checks the probability. */
     public Lies {
         Probability.check("lying", probability);
-        messages = RoundOrder.of(messages).mark(messages);
+        messages = Attachment.copyOf(messages);
     }
 
     /**
@@ -40,8 +41,8 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
         return new Lies(
                 liars,
                 probability,
-                RoundOrder.of(protocol.rounds())
-                        .mark(IntStream.range(0, protocol.rounds().size())
+                protocol.roundOrder()
+                        .attachTo(IntStream.range(0, protocol.rounds().size())
                                 .mapToObj(kind -> Domains.ofMessages(protocol, kind, n, inputs))
                                 .toList()));
     }
@@ -50,6 +51,6 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
         if (!liars.contains(from) || random.nextDouble() >= probability) {
             return sent;
         }
-        return RoundOrder.at(messages, round).drawn(sent, random);
+        return messages.get(RoundOrder.attachedTo(messages).place(round)).drawn(sent, random);
     }
 }

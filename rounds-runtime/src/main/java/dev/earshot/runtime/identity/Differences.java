@@ -1,6 +1,6 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;

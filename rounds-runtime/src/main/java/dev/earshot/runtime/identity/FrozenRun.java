@@ -4,10 +4,9 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
@@ -146,7 +145,7 @@ final class FrozenRun<P extends RoundProcess<?, ?>> {
     /** How a message is addressed does not count, only who gets what. */
     private long send(int p) {
         Outbox.Outgoing<Object> out = sent.get(p);
-        ValueType type = types.messages().get(RoundOrder.of(protocol.rounds()).place(round));
+        ValueType type = types.messages().get(protocol.roundOrder().place(round));
         out.clear();
         try {
             hosts.get(p).send(out);

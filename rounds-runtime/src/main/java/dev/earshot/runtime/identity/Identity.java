@@ -5,7 +5,6 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess.Revision;
 import dev.earshot.specs.lockstep.Protocol;
@@ -73,7 +72,7 @@ public final class Identity {
         entries.put(
                 Keys.MESSAGES,
                 Shapes.joined(IntStream.range(0, types.messages().size())
-                        .mapToObj(i -> (i < RoundOrder.of(protocol.rounds()).opening() ? Shapes.ONCE : "")
+                        .mapToObj(i -> (i < protocol.roundOrder().opening() ? Shapes.ONCE : "")
                                 + Shapes.sent(types.messages().get(i)))));
         entries.put(Keys.INPUT, Shapes.joined(Stream.of(Shapes.sent(types.input()))));
         entries.put(Keys.RESULT, Shapes.joined(Stream.of(Shapes.stored(types.output()))));

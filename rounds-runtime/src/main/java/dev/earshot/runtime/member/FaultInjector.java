@@ -2,7 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

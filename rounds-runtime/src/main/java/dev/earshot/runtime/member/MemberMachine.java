@@ -7,7 +7,6 @@ import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.Objects;
 import java.util.Optional;
@@ -188,7 +187,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             }
             return new FaultInjector<>(
                     faults == null ? Faults.seeded(0).from(context.self(), context.n()) : faults,
-                    RoundOrder.of(context.protocol().rounds()),
+                    context.protocol().roundOrder(),
                     syncNanos,
                     overseen);
         }

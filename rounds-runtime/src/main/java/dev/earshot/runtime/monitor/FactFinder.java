@@ -6,7 +6,6 @@ import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
@@ -73,7 +72,7 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
             List<GoodPhases.Link<P>> links = phases.links();
             for (int place = 0; place < links.size(); place++) {
                 addAll(
-                        asked.get(RoundOrder.of(protocol.rounds()).inPhases(place)),
+                        asked.get(protocol.roundOrder().inPhases(place)),
                         links.get(place).conditions());
             }
         }
@@ -132,7 +131,7 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
 
     private RoundFacts facts(int round, Lockstep<P> run, List<Closed> closed) {
         List<String> held = new ArrayList<>();
-        asked.get(RoundOrder.of(protocol.rounds()).place(round)).forEach((name, claim) -> {
+        asked.get(protocol.roundOrder().place(round)).forEach((name, claim) -> {
             int[] count = counts.computeIfAbsent(name, key -> new int[2]);
             count[1]++;
             if (run.satisfied(claim::holds)) {

@@ -1,6 +1,6 @@
 package dev.earshot.runtime.progress;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Content;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.earshot.runtime.progress;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Protocol;
 
 /**
@@ -17,7 +17,7 @@ public record Blocks(RoundOrder order, int quick, int timed) {
 
     /** Blocks in which each coordinator can begin the longest good phases that the algorithm states. */
     public static Blocks of(Protocol<?> protocol, int n) {
-        RoundOrder order = RoundOrder.of(protocol.rounds());
+        RoundOrder order = protocol.roundOrder();
         int goodRounds = protocol.spec().terminations().stream()
                 .mapToInt(it -> it.links().size())
                 .max()

@@ -3,7 +3,7 @@ package dev.earshot.runtime.progress;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,6 @@ import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.HeardOfSets;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
@@ -50,7 +49,7 @@ final class MissedRounds<P extends RoundProcess<?, ?>> {
         Lockstep<P> run = schedule.start(protocol);
         List<Integer> attempts = new ArrayList<>();
         for (HeardOfSets heard : schedule.rounds().subList(0, rounds)) {
-            if (RoundOrder.of(protocol.rounds()).startsPhase(run.round()) && GoodPhaseWatch.canStart(phases, run)) {
+            if (protocol.roundOrder().startsPhase(run.round()) && GoodPhaseWatch.canStart(phases, run)) {
                 starts++;
                 attempts.add(0);
             }

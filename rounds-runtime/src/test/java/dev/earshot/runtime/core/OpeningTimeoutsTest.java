@@ -3,7 +3,7 @@ package dev.earshot.runtime.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

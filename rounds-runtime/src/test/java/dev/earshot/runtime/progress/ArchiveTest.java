@@ -2,7 +2,7 @@ package dev.earshot.runtime.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type or a method in an {@link Api} package that is public only for Earshot's other packages. Any release may
+ * Marks a type, a method or a constructor in an {@link Api} package that is public only for Earshot's other packages. Any release may
  * change or remove it.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.TYPE, ElementType.METHOD})
+@Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR})
 public @interface Internal {}

@@ -1,4 +1,4 @@
-/** The annotations that say which types of Earshot are its API. */
+/** The boundary of Earshot's API: which types belong to it, and how data crosses it. */
 @Api
 @NullMarked
 package dev.earshot.specs.api;

@@ -7,7 +7,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Content;
@@ -125,7 +125,7 @@ final class Recorder<P extends RoundProcess<?, ?>> {
             coordinators =
                     PidSet.of(numbers.stream().map(schedule.coordination()::of).toArray(Pid[]::new));
         }
-        RoundOrder order = RoundOrder.of(protocol.rounds());
+        RoundOrder order = protocol.roundOrder();
         List<Cell> cells = thrown == null ? cells(sent) : cutShort(sent, thrown);
         List<Truth> told = List.of();
         if (truths.isPresent()) {

@@ -2,7 +2,6 @@ package dev.earshot.specs.diagram;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -73,8 +72,7 @@ public record RunView(
 
     /** The same for a trace that may not know its algorithm. */
     static RunView of(Protocol<?> protocol, Trace trace) {
-        List<String> rounds = RoundNames.of(protocol.rounds());
-        return of(Optional.of(protocol), trace, rounds, false);
+        return of(Optional.of(protocol), trace, List.of(), false);
     }
 
     /**
@@ -91,7 +89,7 @@ public record RunView(
                 .filter(protocol ->
                         trace.violation().filter(Violation::isIndeterminate).isEmpty())
                 .flatMap(protocol -> repeated(protocol, trace, truths))
-                .orElseGet(() -> StatesOnly.view(trace, rounds));
+                .orElseGet(() -> StatesOnly.view(algorithm, trace, rounds));
     }
 
     /** Empty if the code does something else this time, since its messages would be those of another run. */

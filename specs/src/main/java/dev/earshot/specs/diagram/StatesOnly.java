@@ -3,9 +3,10 @@ package dev.earshot.specs.diagram;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Moment;
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.ArrayList;
@@ -16,9 +17,9 @@ import java.util.Optional;
 final class StatesOnly {
     private StatesOnly() {}
 
-    static RunView view(Trace trace, List<String> names) {
-        List<String> rounds =
-                trace.protocol().map(it -> RoundNames.of(it.rounds())).orElse(names);
+    static RunView view(Optional<Protocol<?>> protocol, Trace trace, List<String> names) {
+        List<String> rounds = protocol.map(it -> RoundNames.of(it.rounds())).orElse(names);
+        RoundOrder order = protocol.map(Protocol::roundOrder).orElse(new RoundOrder(0, names.size()));
         int first = trace.schedule().start().map(Moment::round).orElse(0);
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i <= trace.schedule().rounds().size(); i++) {
@@ -33,9 +34,9 @@ final class StatesOnly {
             }
             steps.add(new Step(
                     round + 1,
-                    named ? RoundOrder.at(rounds, round) : "",
-                    rounds.isEmpty() ? -1 : RoundOrder.of(rounds).phase(Math.max(first, round)),
-                    named && RoundOrder.of(rounds).startsPhase(round),
+                    named ? rounds.get(order.place(round)) : "",
+                    rounds.isEmpty() ? -1 : order.phase(Math.max(first, round)),
+                    named && order.startsPhase(round),
                     heard,
                     PidSet.empty(),
                     List.of(),

@@ -4,11 +4,10 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.lockstep.Inputs;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.types.Scope;
@@ -269,7 +268,7 @@ public final class ItfFile {
         for (Json json : altered) {
             Json.Record one = expect.object(json, "an altered message");
             int round = expect.integer(expect.member(one, "round"), "a round", first, first + rounds.size() - 1);
-            int kind = RoundOrder.of(algorithm.rounds()).place(round);
+            int kind = algorithm.roundOrder().place(round);
             Object message = decoding.value(
                     expect.member(one, "message"),
                     Inside.messages(algorithm, scope).get(kind));

@@ -4,10 +4,10 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -96,7 +96,7 @@ public final class ItfWriter {
             List<List<List<Object>>> states,
             Optional<Violation> violation,
             boolean tagged) {
-        RoundOrder order = RoundOrder.of(protocol.rounds());
+        RoundOrder order = protocol.roundOrder();
         List<String> variables = variables(fields);
         Map<String, Json> file = new LinkedHashMap<>();
         List<VarTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);

@@ -3,7 +3,7 @@ package dev.earshot.specs.itf;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ final class RecordedStates {
 
     /** Checks that the phases are those of the algorithm. */
     void checkPhases(Protocol<?> algorithm) {
-        RoundOrder order = RoundOrder.of(algorithm.rounds());
+        RoundOrder order = algorithm.roundOrder();
         for (int i = 0; i < phases.size(); i++) {
             int expected = order.phase(first + i);
             if (phases.get(i).number() != expected) {

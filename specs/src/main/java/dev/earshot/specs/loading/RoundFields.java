@@ -4,9 +4,9 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.types.ValueType;
@@ -69,7 +69,7 @@ public final class RoundFields {
                 }
             }
         }
-        return RoundOrder.of(sample).mark(rounds);
+        return RoundOrder.of(sample).attachTo(rounds);
     }
 
     private static @Nullable Object read(Field field, Object process) {

@@ -1,6 +1,5 @@
 package dev.earshot.specs.loading;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.api.Internal;
 import java.util.Collections;
 import java.util.List;
@@ -20,10 +19,7 @@ public final class RoundNames {
     /** The names of the classes of a phase: {@code Vote}; {@code Echo#2} for the second of a name; {@code Round#3} for an anonymous third round. */
     public static List<String> of(List<Class<?>> phase) {
         List<String> simple = phase.stream().map(Class::getSimpleName).toList();
-        return RoundOrder.of(phase)
-                .mark(IntStream.range(0, simple.size())
-                        .mapToObj(i -> name(simple, i))
-                        .toList());
+        return IntStream.range(0, simple.size()).mapToObj(i -> name(simple, i)).toList();
     }
 
     private static String name(List<String> simple, int index) {

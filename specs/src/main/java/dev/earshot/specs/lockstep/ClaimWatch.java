@@ -1,8 +1,8 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Global;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
@@ -170,7 +170,7 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
             return false;
         }
         List<Class<?>> rounds = protocol.rounds();
-        RoundOrder order = RoundOrder.of(rounds);
+        RoundOrder order = protocol.roundOrder();
         Placed placed = Placed.of(claim);
         if (placed != null) {
             return placed.isAsked(order, round);

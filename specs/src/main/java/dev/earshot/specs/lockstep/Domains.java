@@ -4,7 +4,6 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.Place;

@@ -2,8 +2,8 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import java.util.ArrayList;
@@ -142,7 +142,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
                 }
             }
         }
-        if (RoundOrder.of(protocol.rounds()).startsPhase(run.round())) {
+        if (protocol.roundOrder().startsPhase(run.round())) {
             for (GoodPhases<P> phases : protocol.spec().terminations()) {
                 if (isWatched(phases) && canStart(phases, run)) {
                     still.add(new Under<>(phases, phases.links(), run.round(), 0));
@@ -220,7 +220,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
     }
 
     private boolean couldBeLink(int round, int link) {
-        RoundOrder order = RoundOrder.of(protocol.rounds());
+        RoundOrder order = protocol.roundOrder();
         return order.place(round) == order.inPhases(link);
     }
 }

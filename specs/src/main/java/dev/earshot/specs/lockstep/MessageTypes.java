@@ -1,7 +1,6 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Round;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.ParameterizedType;

@@ -5,7 +5,6 @@ import dev.earshot.specs.Mailbox.Incoming;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.values.Parts;
 import java.util.ArrayList;
@@ -81,7 +80,7 @@ final class Messages {
                 throw new Lockstep.Unalterable(what + ": that is what was sent");
             }
             types = types == null ? new MessageTypes(protocol) : types;
-            if (!types.accepts(RoundOrder.of(protocol.rounds()).place(round), one.message())) {
+            if (!types.accepts(protocol.roundOrder().place(round), one.message())) {
                 throw new Lockstep.Unalterable(
                         what + ": " + one.message().getClass().getName() + " is not the type of the messages of "
                                 + protocol.roundName(round));

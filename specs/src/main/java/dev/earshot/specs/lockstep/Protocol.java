@@ -3,15 +3,15 @@ package dev.earshot.specs.lockstep;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.Joint;
 import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.Joint;
 import dev.earshot.specs.ProcessHost.Limits;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -27,11 +27,9 @@ import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.parts.Inherited;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.parts.Side;
-import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueOrder;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
 import dev.earshot.specs.values.Ownership;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -73,12 +71,12 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     private final Spec<P> spec;
     private final boolean altered;
-    private final Scope scope;
-    private final Part whole;
+    final Scope scope;
+    final Part whole;
     /** None, or the two of a sequence. */
-    private final List<Protocol<?>> parts;
+    final List<Protocol<?>> parts;
 
-    private final List<Inherited<P>> inherited;
+    final List<Inherited<P>> inherited;
     /** What the author has stated; null if the claims were derived from those of another protocol. */
     private final Optional<Specification<? super P>> authored;
 
@@ -472,7 +470,17 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /** The name of the round with this number, counted from 0 through all phases. */
     public String roundName(int round) {
-        return RoundOrder.at(roundNames, round);
+        return roundNames.get(roundOrder().place(round));
+    }
+
+    /**
+     * Which of the rounds run only once, and which form a phase.
+     *
+     * @hidden
+     */
+    @Internal
+    public RoundOrder roundOrder() {
+        return whole.order();
     }
 
     /**
@@ -688,85 +696,5 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
                 + spec.given().stream().map(given -> '"' + given.name() + '"').collect(Collectors.joining(", "))
                 + "; made-up inputs are a few small values, so let init() make such a state of some, or give inputs"
                 + " yourself where a run takes them");
-    }
-
-    /**
-     * The structure of a protocol, for Earshot's engines. In a sequence, the type of a field or message depends on its part.
-     *
-     * @hidden
-     */
-    @Internal
-    public static final class Inside {
-        private Inside() {}
-
-        /** The protocol as a tree of parts. */
-        public static Part whole(Protocol<?> protocol) {
-            return protocol.whole;
-        }
-
-        /** The two parts of a sequence as protocols of their own; else none. */
-        public static List<Protocol<?>> parts(Protocol<?> protocol) {
-            return protocol.parts;
-        }
-
-        /** What each of them states, whether or not the specification still has it. */
-        public static <P extends RoundProcess<?, ?>> List<Inherited<P>> inherited(Protocol<P> protocol) {
-            return protocol.inherited;
-        }
-
-        /** For each state field, the part that has it. */
-        public static List<Part> owners(Protocol<?> protocol) {
-            return owners(protocol, protocol.whole);
-        }
-
-        private static List<Part> owners(Protocol<?> protocol, Part part) {
-            return part.isSequence()
-                    ? IntStream.range(0, 2)
-                            .mapToObj(i ->
-                                    owners(protocol.parts.get(i), part.parts().get(i)))
-                            .flatMap(List::stream)
-                            .toList()
-                    : Collections.nCopies(protocol.fields.fields().size(), part);
-        }
-
-        /** The types of the state fields. */
-        public static List<ValueType> fields(Protocol<?> protocol, Scope scope) {
-            List<Part> owners = owners(protocol);
-            return IntStream.range(0, owners.size())
-                    .mapToObj(i -> owners.get(i)
-                            .scope(scope)
-                            .field(protocol.fields.fields().get(i)))
-                    .toList();
-        }
-
-        /** The types of the messages, by the place of their round. */
-        public static List<ValueType> messages(Protocol<?> protocol, Scope scope) {
-            return IntStream.range(0, protocol.rounds.size())
-                    .mapToObj(i -> protocol.whole.running(i).scope(scope).message(protocol.rounds.get(i)))
-                    .toList();
-        }
-
-        /** Whether a field, a message or a result can hold a value of this class, which is then written as bytes. */
-        public static boolean writes(Protocol<?> protocol, Class<?> type) {
-            Scope scope = Scope.of(protocol.type());
-            return Stream.of(fields(protocol, scope), messages(protocol, scope), List.of(scope.output()))
-                    .flatMap(List::stream)
-                    .anyMatch(whole ->
-                            Place.of(whole).firstNamed(it -> it.raw() == type).isPresent());
-        }
-
-        /** Whether an input, an output or a message is mutable. */
-        public static boolean exchangesMutable(Protocol<?> protocol) {
-            return protocol.scope.exchangesMutable(protocol.rounds)
-                    || protocol.parts.stream().anyMatch(Inside::exchangesMutable);
-        }
-
-        /** The comparators that its sorted collections may have. */
-        public static Comparators comparators(Protocol<?> protocol) {
-            return protocol.parts.stream()
-                    .map(Inside::comparators)
-                    .reduce(Comparators::and)
-                    .orElseGet(() -> Comparators.of(protocol::make, protocol.fields.fields()));
-        }
     }
 }

@@ -5,7 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
-import java.util.AbstractList;
+import dev.earshot.specs.api.Attachment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.RandomAccess;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
 
@@ -127,33 +126,12 @@ public record Trace(
                     + " n() only: say it with given or assume");
         }
         Schedule executed = schedule.first(done).with(coins.made());
-        return new Trace(executed, protocol.fields().names(), new Executed(protocol, states), violation);
+        return new Trace(executed, protocol.fields().names(), Attachment.attach(states, protocol), violation);
     }
 
-    /** States that know their algorithm. It is no component, so traces of the same run are equal wherever it is loaded. */
-    private static final class Executed extends AbstractList<List<List<Object>>> implements RandomAccess {
-        private final Protocol<?> protocol;
-        private final List<List<List<Object>>> states;
-
-        Executed(Protocol<?> protocol, List<List<List<Object>>> states) {
-            this.protocol = protocol;
-            this.states = states;
-        }
-
-        @Override
-        public List<List<Object>> get(int index) {
-            return states.get(index);
-        }
-
-        @Override
-        public int size() {
-            return states.size();
-        }
-    }
-
-    /** The algorithm whose execution gave the states; empty if they were put together in another way. */
+    /** The algorithm whose execution gave the states; empty if they were copied, or put together in another way. */
     public Optional<Protocol<?>> protocol() {
-        return states instanceof Executed executed ? Optional.of(executed.protocol) : Optional.empty();
+        return Attachment.of(states, Protocol.class).map(it -> (Protocol<?>) it);
     }
 
     private static <P extends RoundProcess<?, ?>> Optional<Spec.Constraint<P>> brokenConstraint(Lockstep<P> run) {
@@ -196,7 +174,7 @@ public record Trace(
             other.set(last, ran);
         }
         List<List<List<Object>>> known =
-                states instanceof Executed executed ? new Executed(executed.protocol, other) : other;
+                protocol().map(it -> Attachment.attach(other, it)).orElse(other);
         return new Trace(schedule, fields, known, violation);
     }
 

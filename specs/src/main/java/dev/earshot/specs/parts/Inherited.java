@@ -3,10 +3,11 @@ package dev.earshot.specs.parts;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.IntTerm;
+import dev.earshot.specs.Joint;
 import dev.earshot.specs.LocalClaim;
+import dev.earshot.specs.OfPart;
 import dev.earshot.specs.PairClaim;
-import dev.earshot.specs.ProcessHost.Joint;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -33,8 +34,8 @@ public final class Inherited<P extends RoundProcess<?, ?>> {
     private final RoundOrder order;
     private final String label;
     private final Spec<Object> own;
-    private final Spec.OfPart<P> stated;
-    private final Spec.OfPart<P> conditions;
+    private final OfPart<P> stated;
+    private final OfPart<P> conditions;
 
     /**
      * Translates the specification of a part.
@@ -54,8 +55,8 @@ public final class Inherited<P extends RoundProcess<?, ?>> {
                 == 1;
         this.label = (clash ? side.word() + " " : "") + part.type().getSimpleName();
         this.own = (Spec<Object>) spec;
-        this.stated = new Spec.OfPart<>(new Spec<>(List.of()));
-        this.conditions = new Spec.OfPart<>(new Spec<>(List.of()));
+        this.stated = new OfPart<>(new Spec<>(List.of()));
+        this.conditions = new OfPart<>(new Spec<>(List.of()));
         premises(waits);
         // who is alive goes on changing after the handover
         boolean lasts = spec.assumptions().stream()
@@ -99,7 +100,7 @@ public final class Inherited<P extends RoundProcess<?, ?>> {
 
     /** States what both parts do in the specification of their sequence. */
     public static <P extends RoundProcess<?, ?>> void addTo(Spec<P> spec, Inherited<P> first, Inherited<P> second) {
-        Spec.OfPart<P> joint = new Spec.OfPart<>(new Spec<>(List.of()));
+        OfPart<P> joint = new OfPart<>(new Spec<>(List.of()));
         Class<?> type = first.part.type();
         joint.claim(second.sinceHandover(
                 first.label + " has an output at the handover",
@@ -154,8 +155,8 @@ public final class Inherited<P extends RoundProcess<?, ?>> {
                     .mapToObj(round -> round >= part.start() && round < part.end() && it.appliesIn(part.round(round)))
                     .toList();
             stated.assume(
-                    condition(name(it.name()), it, order.mark(places)),
-                    !waits || (own.enforced().isPresent() && new Spec.OfPart<>(own).isAwaited(it)));
+                    condition(name(it.name()), it, order.attachTo(places)),
+                    !waits || (own.enforced().isPresent() && new OfPart<>(own).isAwaited(it)));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.earshot.specs.parts;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.specs.types.Scope;

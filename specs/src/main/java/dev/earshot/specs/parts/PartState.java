@@ -2,8 +2,8 @@ package dev.earshot.specs.parts;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
+import dev.earshot.specs.Joint;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.ProcessHost.Joint;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Term;
 import java.util.HashMap;

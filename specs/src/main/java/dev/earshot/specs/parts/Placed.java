@@ -2,7 +2,7 @@ package dev.earshot.specs.parts;
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.PairClaim;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
 import java.io.Serializable;

@@ -1,6 +1,6 @@
 package dev.earshot.specs.parts;
 
-import dev.earshot.specs.ProcessHost.Joint;
+import dev.earshot.specs.Joint;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.specs.types.Scope;

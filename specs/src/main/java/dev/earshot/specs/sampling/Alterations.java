@@ -3,7 +3,6 @@ package dev.earshot.specs.sampling;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
@@ -96,8 +95,7 @@ final class Alterations<P extends RoundProcess<?, ?>> {
 
     /** The candidates for altered messages: generated values, and the messages actually sent. */
     Domains.OfMessages possible(Lockstep<P> run) {
-        Domains.OfMessages madeUp =
-                messages.get(RoundOrder.of(run.protocol().rounds()).place(run.round()));
+        Domains.OfMessages madeUp = messages.get(run.protocol().roundOrder().place(run.round()));
         if (madeUp.leaves().isPresent()) {
             return madeUp;
         }
@@ -107,9 +105,7 @@ final class Alterations<P extends RoundProcess<?, ?>> {
                 run.sent(Pid.of(q), Pid.of(p)).ifPresent(sent -> different.putIfAbsent(Content.key(sent), sent));
             }
         }
-        different
-                .keySet()
-                .removeIf(keys.get(RoundOrder.of(run.protocol().rounds()).place(run.round()))::contains);
+        different.keySet().removeIf(keys.get(run.protocol().roundOrder().place(run.round()))::contains);
         List<Object> others = List.copyOf(different.values());
         int listed = madeUp.values().size();
         List<Object> both = new AbstractList<>() {

@@ -4,7 +4,6 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
 import dev.earshot.specs.RoundProcess;
@@ -281,8 +280,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
                     shown.add(values[p]);
                 }
             }
-            int round =
-                    faultsLast ? run.round() : RoundOrder.of(protocol.rounds()).place(run.round());
+            int round = faultsLast ? run.round() : protocol.roundOrder().place(run.round());
             return archive.visit(reshaped.applyAsLong(Shape.of(round, shown)), run.round(), () -> {
                 Moment moment = new Moment(run.round(), alive, initial, rows(values));
                 return new Point(root, last, List.copyOf(coordinators), moment);
@@ -291,9 +289,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
 
         /** Now and then, the sources of the rounds of good phases that can start here. */
         private List<RoundSource<P>> goodRounds(Lockstep<P> run) {
-            if (exercises.isEmpty()
-                    || !RoundOrder.of(protocol.rounds()).startsPhase(run.round())
-                    || random.nextInt(4) != 0) {
+            if (exercises.isEmpty() || !protocol.roundOrder().startsPhase(run.round()) || random.nextInt(4) != 0) {
                 return List.of();
             }
             Exercise<P> exercise = exercises.get(random.nextInt(exercises.size()));

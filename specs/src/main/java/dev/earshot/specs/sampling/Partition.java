@@ -3,7 +3,7 @@ package dev.earshot.specs.sampling;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package dev.earshot.specs.sampling;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
@@ -117,7 +117,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
 
     /** Makes random rounds, and somewhere between them the good phases. */
     Optional<Trace> run(int randomRounds, Optional<Exercise<P>> exercise) {
-        RoundOrder order = RoundOrder.of(protocol.rounds());
+        RoundOrder order = protocol.roundOrder();
         int perPhase = order.perPhase();
         // good phases would end a partition
         int phases = randomRounds / perPhase;

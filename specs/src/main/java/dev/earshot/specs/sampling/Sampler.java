@@ -1,6 +1,5 @@
 package dev.earshot.specs.sampling;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
@@ -224,7 +223,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         if (every == 0 || run % every != 1 % every) {
             return Optional.empty();
         }
-        return Optional.of(Partition.numbered(run / every, n, RoundOrder.of(protocol.rounds()), random));
+        return Optional.of(Partition.numbered(run / every, n, protocol.roundOrder(), random));
     }
 
     /** A predicate that the user chose, as an assumption. */

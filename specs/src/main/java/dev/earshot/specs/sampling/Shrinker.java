@@ -1,6 +1,5 @@
 package dev.earshot.specs.sampling;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
@@ -140,7 +139,7 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
 
     private Optional<Trace> smaller(
             Trace from, String claim, Function<Smaller, Stream<Schedule>> kind, AtomicLong left) {
-        Smaller steps = new Smaller(from.schedule(), RoundOrder.of(protocol.rounds()), protocol.inputs());
+        Smaller steps = new Smaller(from.schedule(), protocol.roundOrder(), protocol.inputs());
         return kind.apply(steps)
                 .takeWhile(candidate ->
                         left.addAndGet(-candidate.n() * (candidate.rounds().size() + 1L)) >= 0)

@@ -6,7 +6,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.RecordedCoins;

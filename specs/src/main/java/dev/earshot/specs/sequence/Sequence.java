@@ -1,6 +1,7 @@
 package dev.earshot.specs.sequence;
 
-import dev.earshot.specs.ProcessHost.Joint;
+import dev.earshot.specs.Joint;
+import dev.earshot.specs.OfPart;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -78,6 +79,6 @@ public abstract class Sequence<I, O, A extends RoundProcess<I, ?>, B extends Rou
      * @throws dev.earshot.specs.ProtocolException if the second part claims no termination
      */
     public static <P extends Sequence<?, ?, ?, ?>> void termination(Spec<P> spec, String name, StateClaim<P> goal) {
-        Spec.OfPart.terminate(spec, name, goal);
+        OfPart.terminate(spec, name, goal);
     }
 }

@@ -10,10 +10,11 @@ import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,7 +30,7 @@ public final class Adviser {
     public static final String RESTRICTED = "it does not follow from what using(…) names";
 
     private final Session session;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Trials trials;
     private final FalseObligations falseObligations;
 
@@ -46,18 +47,18 @@ public final class Adviser {
             Set<String> invalid,
             Supplier<Suggestions.Found> inference) {
         this.session = session;
-        this.system = session.system();
+        this.system = session.model();
         this.trials = new Trials(settings, session.groups().allowed(), session::isCancelled);
         this.falseObligations = new FalseObligations(protocol, trials, invalid, inference);
     }
 
     /** Whether the author's {@code using} removes premises of the obligation. */
-    public boolean isRestricted(Obligation obligation) {
+    public boolean isRestricted(ProofObligation obligation) {
         return !FalseObligations.leftOut(new Open(system, obligation)).isEmpty();
     }
 
     /** A counterexample to the obligation in a small group, if one is found. */
-    public Optional<Structure> counterexample(Obligation obligation) {
+    public Optional<Structure> counterexample(ProofObligation obligation) {
         return obligation.alternatives().size() == 1
                 ? trials.counterexample(obligation.alternatives().get(0))
                 : Optional.empty();
@@ -68,7 +69,7 @@ public final class Adviser {
      *
      * @param step the counterexample as the real code executed it, if it did
      */
-    public Finding ofFalse(Obligation obligation, Structure counterexample, Optional<Trace> step) {
+    public Finding ofFalse(ProofObligation obligation, Structure counterexample, Optional<Trace> step) {
         return falseObligations.of(new Open(system, obligation), counterexample, step);
     }
 
@@ -86,7 +87,8 @@ public final class Adviser {
      * @param failing another claim that has a counterexample and that every proof rests on, if there is one
      * @param siblings all open obligations of the claim
      */
-    public Finding ofOpen(Obligation obligation, Failure failure, Optional<String> failing, List<Obligation> siblings) {
+    public Finding ofOpen(
+            ProofObligation obligation, Failure failure, Optional<String> failing, List<ProofObligation> siblings) {
         Open open = new Open(system, obligation);
         if (obligation.alternatives().isEmpty()) {
             return unread(open);
@@ -110,13 +112,13 @@ public final class Adviser {
     }
 
     /** For a reachable claim, or the start of a termination, that no run was found to reach. */
-    public Finding ofUnreached(StatedClaim claim) {
+    public Finding ofUnreached(GuidedClaim claim) {
         return new Possibilities(system, trials).ofUnreached(claim);
     }
 
     private Finding unread(Open open) {
         int round = open.obligation().round();
-        boolean isOutput = Origin.of(open.obligation()) == Origin.OUTPUT;
+        boolean isOutput = open.obligation().origin() == Origin.OUTPUT;
         return new Step(
                         "the code is outside the Java that verify reads, and no run was found in which it throws",
                         isOutput

@@ -17,7 +17,7 @@ import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.routine.Overflows;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,7 +64,7 @@ final class FalseObligations {
 
     /** The premises that the author's {@code using} removes. */
     static List<Labelled> leftOut(Open open) {
-        Optional<StatedClaim> claim =
+        Optional<GuidedClaim> claim =
                 open.claim().filter(it -> it.guidance().using().isPresent());
         if (claim.isEmpty() || open.isInitial()) {
             return List.of();
@@ -83,7 +83,7 @@ final class FalseObligations {
     private Finding tooFew(Open open, Model model, List<Labelled> leftOut) {
         List<Labelled> needed = leftOut;
         List<String> names = new ArrayList<>();
-        for (StatedClaim claim : open.system().claims()) {
+        for (GuidedClaim claim : open.system().claims()) {
             List<Labelled> fewer = needed.stream()
                     .filter(premise -> !Open.isOf(premise, claim))
                     .toList();
@@ -223,7 +223,7 @@ final class FalseObligations {
 
     /** Whether an invariant, or the claim of the preceding good round, speaks of the field before this round. */
     private static boolean isMentioned(Open open, String field) {
-        List<StatedClaim> stated = new ArrayList<>(open.system().claims());
+        List<GuidedClaim> stated = new ArrayList<>(open.system().claims());
         open.termination().ifPresent(chain -> {
             chain.start().ifPresent(stated::add);
             chain.links().forEach(link -> stated.add(link.reached()));

@@ -16,6 +16,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.Witnessed;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance.Witness;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -155,7 +156,7 @@ final class MissingProofs {
 
     private boolean isProvedBy(StatedClaim.At at, Term process) {
         List<Witness> chosen = choosing(at, process);
-        StatedClaim guided =
+        GuidedClaim guided =
                 open.claim().orElseThrow().guided(new StatedClaim.Guidance(false, Optional.empty(), chosen, List.of()));
         return trials.holds(open.showing(Witnessed.only(chosen, at.formula())))
                 && trials.proves(open.showing(Witnessed.goal(guided, at)));
@@ -175,18 +176,18 @@ final class MissingProofs {
                         && new Open(open.system(), each).name().equals(open.name()))
                 .map(each -> each.alternatives().get(0))
                 .toList();
-        List<StatedClaim> stated = open.system().claims().stream()
+        List<GuidedClaim> stated = open.system().claims().stream()
                 .filter(claim -> !claim.name().equals(open.name())
                         && !without(whole, List.of(claim)).equals(whole))
                 .toList();
-        List<StatedClaim> idle = new ArrayList<>();
-        for (StatedClaim claim : stated) {
+        List<GuidedClaim> idle = new ArrayList<>();
+        for (GuidedClaim claim : stated) {
             idle.add(claim);
             if (!without(whole, idle).stream().allMatch(trials::holds)) {
                 idle.remove(claim);
             }
         }
-        List<List<StatedClaim>> tries = new ArrayList<>(List.of(idle));
+        List<List<GuidedClaim>> tries = new ArrayList<>(List.of(idle));
         idle.forEach(back ->
                 tries.add(idle.stream().filter(claim -> !claim.equals(back)).toList()));
         return tries.stream()
@@ -195,7 +196,7 @@ final class MissingProofs {
                 .findFirst()
                 .map(dropped -> stated.stream()
                         .filter(claim -> !dropped.contains(claim))
-                        .map(StatedClaim::name)
+                        .map(GuidedClaim::name)
                         .toList())
                 .map(names -> new Step(
                         evidence,
@@ -207,7 +208,7 @@ final class MissingProofs {
                         List.of(open.proof() + ".using(" + Texts.arguments(names) + ");")));
     }
 
-    private static List<Sequent> without(List<Sequent> sequents, List<StatedClaim> claims) {
+    private static List<Sequent> without(List<Sequent> sequents, List<GuidedClaim> claims) {
         return sequents.stream()
                 .map(sequent -> new Sequent(
                         sequent.name(),
@@ -224,7 +225,7 @@ final class MissingProofs {
                 .filter(at -> fits(at, P) || fits(at, inTurn(Terms.integer(0))))
                 .filter(at -> open.claim().orElseThrow().guidance().witnesses().isEmpty())
                 .isPresent();
-        if (open.claim().filter(StatedClaim::isLemma).isPresent()) {
+        if (open.claim().filter(GuidedClaim::isLemma).isPresent()) {
             return "weaken this lemma to what the other proofs need, or simplify the code of "
                     + open.round().name() + " that it speaks of";
         }

@@ -13,9 +13,9 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import java.util.StringJoiner;
  * A structure of the solver, shown in the author's terms. It makes no Java objects, so it can show states that the code
  * cannot be in. What the structure leaves open has its default, as in executed counterexamples.
  */
-record Model(TransitionSystem system, Structure structure) {
+record Model(RoundSystem system, Structure structure) {
     int n() {
         return structure.n();
     }

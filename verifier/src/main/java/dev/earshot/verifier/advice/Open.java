@@ -5,17 +5,18 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Origin;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An obligation that is not proved, with its place in the algorithm. */
-record Open(TransitionSystem system, Obligation obligation) {
+record Open(RoundSystem system, ProofObligation obligation) {
     /** The sequent with more hypotheses. */
     static Sequent assuming(Sequent sequent, List<Labelled> more) {
         return new Sequent(sequent.name(), both(sequent.hypotheses(), more), sequent.goal());
@@ -26,7 +27,7 @@ record Open(TransitionSystem system, Obligation obligation) {
     }
 
     /** Whether the premise is the claim, at the start or at the end of the round. */
-    static boolean isOf(Labelled premise, StatedClaim claim) {
+    static boolean isOf(Labelled premise, GuidedClaim claim) {
         return premise.label().equals(claim.name()) || premise.label().equals(claim.name() + ", after");
     }
 
@@ -47,7 +48,7 @@ record Open(TransitionSystem system, Obligation obligation) {
         int rounds = system.rounds().size();
         return literal(system.rounds()
                 .get(
-                        obligation.round() == Places.of(system).opening()
+                        obligation.round() == system.places().opening()
                                 ? rounds - 1
                                 : Math.max(0, obligation.round() - 1)));
     }
@@ -65,22 +66,22 @@ record Open(TransitionSystem system, Obligation obligation) {
     /** Whether it is about the initial state, which no invariant restricts. */
     boolean isInitial() {
         return kind() == Obligation.Kind.INITIAL
-                || Origin.of(obligation) == Origin.INIT
-                || Origin.of(obligation) == Origin.GIVEN;
+                || obligation.origin() == Origin.INIT
+                || obligation.origin() == Origin.GIVEN;
     }
 
-    Optional<GoodRounds> termination() {
+    Optional<RoundChain> termination() {
         return system.terminations().stream()
                 .filter(chain -> chain.name().equals(obligation.claim()))
                 .findFirst();
     }
 
     /** The claim that the author stated, whose proof can be guided; for a termination, that of the good round. */
-    Optional<StatedClaim> claim() {
+    Optional<GuidedClaim> claim() {
         if (kind() == Obligation.Kind.LINK) {
             return termination().stream()
                     .flatMap(chain -> chain.links().stream())
-                    .map(GoodRounds.Link::reached)
+                    .map(RoundChain.Link::reached)
                     .filter(reached -> reached.name().equals(sequent().goal().label()))
                     .findFirst();
         }
@@ -104,10 +105,10 @@ record Open(TransitionSystem system, Obligation obligation) {
     /** The reading of the claim that is the goal. */
     Optional<StatedClaim.At> reading() {
         return claim().flatMap(claim ->
-                claim.at(isShifted(claim) ? Places.of(system).place(obligation.round() + 1) : obligation.round()));
+                claim.at(isShifted(claim) ? system.places().place(obligation.round() + 1) : obligation.round()));
     }
 
-    private boolean isShifted(StatedClaim claim) {
+    private boolean isShifted(GuidedClaim claim) {
         return isAcrossRound() && claim.kind() != StatedClaim.Kind.STEP;
     }
 

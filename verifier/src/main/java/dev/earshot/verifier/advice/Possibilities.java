@@ -13,18 +13,19 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.Optional;
 
 /** Advises on what has to be possible and is not shown to be: heard-of sets, premises, and states to be reached. */
 final class Possibilities {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Trials trials;
 
-    Possibilities(TransitionSystem system, Trials trials) {
+    Possibilities(RoundSystem system, Trials trials) {
         this.system = system;
         this.trials = trials;
     }
@@ -112,7 +113,7 @@ final class Possibilities {
     }
 
     /** For a reachable claim, or the start of a termination, that no run was found to reach. */
-    Finding ofUnreached(StatedClaim claim) {
+    Finding ofUnreached(GuidedClaim claim) {
         Premises premises = new Premises(system);
         Optional<Example> wanted = claim.at().stream()
                 .flatMap(at -> trials
@@ -138,7 +139,7 @@ final class Possibilities {
     }
 
     /** Whether the negation is inductive together with the invariants. */
-    private boolean isNeverReached(StatedClaim claim) {
+    private boolean isNeverReached(GuidedClaim claim) {
         String name = "never " + claim.name();
         if (system.stated().contains(name)) {
             return false;
@@ -146,7 +147,7 @@ final class Possibilities {
         List<StatedClaim.At> negated = claim.at().stream()
                 .map(at -> new StatedClaim.At(at.round(), Terms.not(at.formula()), List.of()))
                 .toList();
-        StatedClaim never = new StatedClaim(StatedClaim.Kind.INVARIANT, name, claim.where(), negated);
+        GuidedClaim never = new GuidedClaim(StatedClaim.Kind.INVARIANT, name, claim.where(), negated);
         List<Sequent> asked = Obligations.of(system.with(List.of(never))).stream()
                 .filter(each -> each.claim().equals(name))
                 .map(each -> each.alternatives().get(0))

@@ -6,9 +6,11 @@ import dev.earshot.verifier.advice.Finding.Step;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,7 +22,7 @@ import java.util.Set;
 /** Tries whether what the author has stated already would exclude a counterexample, if it were stated differently. */
 final class Restated {
     private final Open open;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Model model;
     private final Trials trials;
 
@@ -48,15 +50,15 @@ final class Restated {
         if (open.kind() != Obligation.Kind.LINK) {
             return Optional.empty();
         }
-        GoodRounds chain = open.termination().orElseThrow();
-        List<StatedClaim> earlier = new ArrayList<>(chain.start().stream().toList());
+        RoundChain chain = open.termination().orElseThrow();
+        List<GuidedClaim> earlier = new ArrayList<>(chain.start().stream().toList());
         chain.links().stream()
-                .map(GoodRounds.Link::reached)
+                .map(RoundChain.Link::reached)
                 .takeWhile(
                         reached -> !reached.name().equals(open.sequent().goal().label()))
                 .forEach(earlier::add);
         for (int i = earlier.size() - 2; i >= 0; i--) {
-            StatedClaim claim = earlier.get(i);
+            GuidedClaim claim = earlier.get(i);
             Labelled again = new Labelled(claim.name(), claim.at().get(0).formula());
             if (excludes(claim.at().get(0)) && trials.proves(Open.assuming(open.sequent(), List.of(again)))) {
                 return Optional.of(new Step(
@@ -69,7 +71,7 @@ final class Restated {
     }
 
     /** An invariant that is stated after other rounds only. */
-    private Optional<Step> widened(StatedClaim claim) {
+    private Optional<Step> widened(GuidedClaim claim) {
         int round = open.obligation().round();
         if (!claim.isInvariant() || claim.at().isEmpty() || claim.at(round).isPresent()) {
             return Optional.empty();
@@ -78,7 +80,7 @@ final class Restated {
         List<StatedClaim.At> readings = new ArrayList<>(claim.at());
         readings.add(new StatedClaim.At(round, first.formula(), first.defined()));
         readings.sort(Comparator.comparingInt(StatedClaim.At::round));
-        StatedClaim wider = new StatedClaim(claim.kind(), claim.name(), claim.where(), readings, claim.guidance());
+        GuidedClaim wider = new GuidedClaim(claim.kind(), claim.name(), claim.where(), readings, claim.guidance());
         return excludes(first) && isProvedWith(wider)
                 ? Optional.of(new Step(
                         "the first state violates " + quoted(claim.name()) + ", which is not stated for it",
@@ -87,14 +89,14 @@ final class Restated {
                 : Optional.empty();
     }
 
-    private Optional<Step> asInvariant(StatedClaim claim) {
+    private Optional<Step> asInvariant(GuidedClaim claim) {
         boolean isOfNow = claim.kind() == StatedClaim.Kind.PROPERTY;
         if (!(isOfNow || claim.kind() == StatedClaim.Kind.PROPERTY_SINCE_START)
                 || claim.at(open.obligation().round()).filter(this::excludes).isEmpty()) {
             return Optional.empty();
         }
         StatedClaim.Kind kind = isOfNow ? StatedClaim.Kind.INVARIANT : StatedClaim.Kind.INVARIANT_SINCE_START;
-        return isProvedWith(new StatedClaim(kind, claim.name(), claim.where(), claim.at(), claim.guidance()))
+        return isProvedWith(new GuidedClaim(kind, claim.name(), claim.where(), claim.at(), claim.guidance()))
                 ? Optional.of(new Step(
                         "the first state violates the property " + quoted(claim.name())
                                 + ", and no proof may assume a property",
@@ -107,13 +109,12 @@ final class Restated {
     }
 
     /** Whether the invariant, in place of the claim of its name, is proved, and the open obligation with it. */
-    private boolean isProvedWith(StatedClaim invariant) {
+    private boolean isProvedWith(GuidedClaim invariant) {
         Set<String> others = new HashSet<>(system.stated());
         system.terminations().forEach(chain -> others.add(chain.name()));
         others.remove(invariant.name());
-        TransitionSystem changed =
-                system.withInvariants(others).withClaims(others).with(List.of(invariant));
-        List<Obligation> asked = Obligations.of(changed).stream()
+        RoundSystem changed = system.withInvariants(others).withClaims(others).with(List.of(invariant));
+        List<ProofObligation> asked = Obligations.of(changed).stream()
                 .filter(each -> each.claim().equals(invariant.name())
                         || each.name().equals(open.obligation().name()))
                 .toList();

@@ -3,8 +3,9 @@ package dev.earshot.verifier.bytecode;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.LocalClaim;
+import dev.earshot.specs.OfPart;
 import dev.earshot.specs.PairClaim;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
@@ -30,9 +31,11 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.StatedClaim.At;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
+import dev.earshot.verifier.transition.StatedClaim.Kind;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -89,8 +92,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     }
 
     /** Reads a functional object applied to values, at one round. */
-    private StatedClaim.At read(
-            Class<?> functional, Object claim, String name, CodePlace where, int round, List<Val> values) {
+    private At read(Class<?> functional, Object claim, String name, CodePlace where, int round, List<Val> values) {
         machine.target = new Target(Target.Kind.CLAIM, Optional.empty(), null, null);
         Term formula = Literal.TRUE;
         try {
@@ -105,7 +107,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         } catch (Machine.NeverReturns never) {
             formula = Literal.FALSE;
         }
-        return new StatedClaim.At(
+        return new At(
                 round,
                 formula,
                 machine.target.defined.stream()
@@ -126,8 +128,8 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                 each.kind(), each.where(), callers, each.what(), each.process(), each.condition(), each.exact());
     }
 
-    private StatedClaim stated(
-            StatedClaim.Kind kind,
+    private GuidedClaim stated(
+            Kind kind,
             Class<?> functional,
             Object claim,
             String name,
@@ -135,37 +137,36 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
             IntStream at,
             IntFunction<List<Val>> values) {
         CodePlace place = place(where);
-        List<StatedClaim.At> readings = new ArrayList<>();
+        List<At> readings = new ArrayList<>();
         at.forEach(round ->
                 readings.add(likeFirst(readings, read(functional, claim, name, place, round, values.apply(round)))));
-        return new StatedClaim(kind, name, place, readings);
+        return new GuidedClaim(kind, name, place, readings);
     }
 
     /**
      * A reading that says the same as the first, up to the identity of bound variables, gets the first one's formulas.
      */
-    private static StatedClaim.At likeFirst(List<StatedClaim.At> readings, StatedClaim.At reading) {
+    private static At likeFirst(List<At> readings, At reading) {
         if (readings.isEmpty()) {
             return reading;
         }
-        StatedClaim.At first = readings.get(0);
+        At first = readings.get(0);
         Alikeness alikeness = new Alikeness();
         boolean same =
                 alikeness.of(first.formula(), reading.formula()) && alikeness.of(first.defined(), reading.defined());
         return same
-                ? new StatedClaim.At(
-                        reading.round(), first.formula(), first.defined(), first.lines(), first.definitions())
+                ? new At(reading.round(), first.formula(), first.defined(), first.lines(), first.definitions())
                 : reading;
     }
 
     /** The constraints on parameters, and then what is given of the initial state. */
-    List<StatedClaim> constraints() {
-        List<StatedClaim> constraints = new ArrayList<>();
+    List<GuidedClaim> constraints() {
+        List<GuidedClaim> constraints = new ArrayList<>();
         for (Spec.Constraint<P> each : spec.constraints()) {
             Var p = Var.fresh("p", Sort.PID);
             Val process = new Val.Process(p, new View(null, null, 0, false));
-            StatedClaim claim = stated(
-                    StatedClaim.Kind.CONSTRAINT,
+            GuidedClaim claim = stated(
+                    Kind.CONSTRAINT,
                     Condition.class,
                     each.condition(),
                     each.name(),
@@ -182,25 +183,23 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
             constraints.add(claim);
         }
         for (Assumption<P> each : spec.given()) {
-            constraints.add(premise(StatedClaim.Kind.CONSTRAINT, each, IntStream.of(0), round -> List.of(start())));
+            constraints.add(premise(Kind.CONSTRAINT, each, IntStream.of(0), round -> List.of(start())));
         }
         return constraints;
     }
 
-    List<StatedClaim> assumptions() {
+    List<GuidedClaim> assumptions() {
         return spec.assumptions().stream()
-                .map(each -> condition(
-                        StatedClaim.Kind.ASSUMPTION, each, everyRound().filter(each::appliesIn)))
+                .map(each -> condition(Kind.ASSUMPTION, each, everyRound().filter(each::appliesIn)))
                 .map(each -> guided(each, Set.of(each.name())))
                 .toList();
     }
 
-    private StatedClaim condition(StatedClaim.Kind kind, Assumption<P> each, IntStream at) {
+    private GuidedClaim condition(Kind kind, Assumption<P> each, IntStream at) {
         return premise(kind, each, at, round -> List.of(now(round, true)));
     }
 
-    private StatedClaim premise(
-            StatedClaim.Kind kind, Assumption<P> each, IntStream at, IntFunction<List<Val>> values) {
+    private GuidedClaim premise(Kind kind, Assumption<P> each, IntStream at, IntFunction<List<Val>> values) {
         return stated(kind, StateClaim.class, each.claim(), each.name(), each.where(), at, values);
     }
 
@@ -209,8 +208,8 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
             Var p = Var.fresh("p", Sort.PID);
             Var heard = Var.fresh("heard", Sort.INT);
             machine.model.ranges().tellCount(heard);
-            StatedClaim claim = stated(
-                    StatedClaim.Kind.CONDITION,
+            GuidedClaim claim = stated(
+                    Kind.CONDITION,
                     LocalClaim.class,
                     each.claim(),
                     each.name(),
@@ -218,15 +217,15 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                     everyRound(),
                     round -> List.of(new Val.Process(p, view(Tense.NOW, round, false)), Val.integer(heard)));
             Set<String> unenforceable = spec.assumptions().stream()
-                    .filter(it -> !new Spec.OfPart<>(spec).isAwaited(it))
+                    .filter(it -> !new OfPart<>(spec).isAwaited(it))
                     .map(Assumption::name)
                     .collect(Collectors.toSet());
             return new Enforced(each.name(), claim.where(), p, heard, claim.at(), unenforceable);
         });
     }
 
-    List<StatedClaim> claims() {
-        List<StatedClaim> claims = spec.claims().stream()
+    List<GuidedClaim> claims() {
+        List<GuidedClaim> claims = spec.claims().stream()
                 .map(each -> inItsPhases(each, claim(each)))
                 .map(each -> guided(each, Set.of(each.name())))
                 .toList();
@@ -235,8 +234,8 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     }
 
     /** The claim with the guidance that is given under any of these names. */
-    private StatedClaim guided(StatedClaim claim, Set<String> names) {
-        boolean isCondition = claim.kind() == StatedClaim.Kind.ASSUMPTION || claim.kind() == StatedClaim.Kind.CONDITION;
+    private GuidedClaim guided(GuidedClaim claim, Set<String> names) {
+        boolean isCondition = claim.kind() == Kind.ASSUMPTION || claim.kind() == Kind.CONDITION;
         Optional<List<String>> using = Optional.empty();
         List<Guidance.Witness> witnesses = new ArrayList<>();
         List<Guidance.Witness> heardOf = new ArrayList<>();
@@ -251,18 +250,18 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                 claim.at().forEach(at -> (isCondition ? heardOf : witnesses).add(witness(guide, claim, at.round())));
             }
         }
-        boolean isLemma = claim.kind() == StatedClaim.Kind.STEP && spec.isLemma(claim.name());
+        boolean isLemma = claim.kind() == Kind.STEP && spec.isLemma(claim.name());
         return claim.guided(new Guidance(isLemma, using, witnesses, heardOf));
     }
 
     /** A witness is never executed, and any formula will do as one, so it need not be defined everywhere. */
-    private Guidance.Witness witness(Guide<P> guide, StatedClaim claim, int round) {
-        Val.Global g = now(round, claim.kind() == StatedClaim.Kind.STEP);
+    private Guidance.Witness witness(Guide<P> guide, GuidedClaim claim, int round) {
+        Val.Global g = now(round, claim.kind() == Kind.STEP);
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("w", Sort.PID);
         List<Val> both = List.of(g, new Val.Process(p, g.view()), new Val.Process(q, g.view()));
         CodePlace where = place(guide.where());
-        StatedClaim.At read;
+        At read;
         if (guide instanceof Guide.Witness<P> one) {
             read = read(Spec.Choice.class, one.chosen(), claim.name(), where, round, List.of(g, both.get(2)));
         } else {
@@ -273,15 +272,15 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         return new Guidance.Witness(round, where, p, q, read.formula());
     }
 
-    private StatedClaim claim(Claim<P> claim) {
+    private GuidedClaim claim(Claim<P> claim) {
         // a step is read at the start of its round, and asked at its end
         int later = claim.kind() == Claim.Kind.STEP ? 1 : 0;
         IntStream at = everyRound().filter(round -> ClaimWatch.isAsked(protocol, claim, round + later, true));
         if (claim instanceof Claim.OfState<P> state) {
-            StatedClaim.Kind kind = switch (state.kind()) {
-                case INVARIANT -> StatedClaim.Kind.INVARIANT;
-                case REACHABLE -> StatedClaim.Kind.REACHABLE;
-                default -> StatedClaim.Kind.PROPERTY;
+            Kind kind = switch (state.kind()) {
+                case INVARIANT -> Kind.INVARIANT;
+                case REACHABLE -> Kind.REACHABLE;
+                default -> Kind.PROPERTY;
             };
             return stated(
                     kind,
@@ -293,27 +292,26 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                     round -> List.of(now(round, false)));
         }
         Claim.OfPair<P> pair = (Claim.OfPair<P>) claim;
-        StatedClaim.Kind kind = switch (pair.kind()) {
-            case STEP -> StatedClaim.Kind.STEP;
-            case INVARIANT -> StatedClaim.Kind.INVARIANT_SINCE_START;
-            default -> StatedClaim.Kind.PROPERTY_SINCE_START;
+        Kind kind = switch (pair.kind()) {
+            case STEP -> Kind.STEP;
+            case INVARIANT -> Kind.INVARIANT_SINCE_START;
+            default -> Kind.PROPERTY_SINCE_START;
         };
-        IntFunction<List<Val>> states = round -> kind == StatedClaim.Kind.STEP
-                ? List.of(now(round, true), after(round))
-                : List.of(start(), now(round, false));
+        IntFunction<List<Val>> states = round ->
+                kind == Kind.STEP ? List.of(now(round, true), after(round)) : List.of(start(), now(round, false));
         return stated(kind, PairClaim.class, pair.claim(), pair.name(), pair.where(), at, states);
     }
 
     /** The state after the opening shares its place with the starts of all later phases, where the claim may not apply. */
-    private StatedClaim inItsPhases(Claim<P> claim, StatedClaim read) {
+    private GuidedClaim inItsPhases(Claim<P> claim, GuidedClaim read) {
         if (claim.kind() == Claim.Kind.STEP || ClaimWatch.isAsked(protocol, claim, rounds, true)) {
             return read;
         }
         Term isFirst = Terms.le(Vocabulary.phase(), Terms.integer(0));
-        List<StatedClaim.At> readings = new ArrayList<>(read.at());
+        List<At> readings = new ArrayList<>(read.at());
         readings.replaceAll(at -> at.round() != order.opening()
                 ? at
-                : new StatedClaim.At(
+                : new At(
                         at.round(),
                         Terms.implies(isFirst, at.formula()),
                         at.defined().stream()
@@ -321,7 +319,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                                 .toList(),
                         at.lines(),
                         at.definitions()));
-        return new StatedClaim(read.kind(), read.name(), read.where(), readings);
+        return new GuidedClaim(read.kind(), read.name(), read.where(), readings);
     }
 
     private Val.Global after(int round) {
@@ -330,41 +328,35 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         return new Val.Global(new View(Tense.AFTER, phase, order.place(round + 1), false));
     }
 
-    List<GoodRounds> terminations() {
+    List<RoundChain> terminations() {
         return spec.terminations().stream().map(this::termination).toList();
     }
 
-    private GoodRounds termination(GoodPhases<P> phases) {
-        Optional<StatedClaim> start =
+    private RoundChain termination(GoodPhases<P> phases) {
+        Optional<GuidedClaim> start =
                 phases.start().map(claim -> reached(claim.claim(), claim.name(), claim.where(), order.opening()));
-        List<GoodRounds.Link> links = new ArrayList<>();
+        List<RoundChain.Link> links = new ArrayList<>();
         for (int i = 0; i < phases.links().size(); i++) {
             GoodPhases.Link<P> link = phases.links().get(i);
             int round = order.inPhases(i);
             Set<String> names = Set.of(phases.name(), phases.nameOf(link));
-            List<StatedClaim> conditions = new ArrayList<>();
+            List<GuidedClaim> conditions = new ArrayList<>();
             for (Assumption<P> each : link.conditions()) {
-                StatedClaim condition = condition(StatedClaim.Kind.CONDITION, each, IntStream.of(round));
+                GuidedClaim condition = condition(Kind.CONDITION, each, IntStream.of(round));
                 conditions.add(conditions.isEmpty() ? guided(condition, names) : condition);
             }
-            StatedClaim reached =
+            GuidedClaim reached =
                     guided(reached(link.claim(), link.reached(), link.where(), order.place(round + 1)), names);
             checks.requireExistential(phases.nameOf(link), List.of(reached));
-            links.add(new GoodRounds.Link(conditions, reached));
+            links.add(new RoundChain.Link(conditions, reached));
         }
         checks.requireExistential(
-                phases.name(), links.stream().map(GoodRounds.Link::reached).toList());
-        return new GoodRounds(phases.name(), place(phases.where()), start, links);
+                phases.name(), links.stream().map(RoundChain.Link::reached).toList());
+        return new RoundChain(phases.name(), place(phases.where()), start, links);
     }
 
-    private StatedClaim reached(Object claim, String name, StackTraceElement where, int round) {
+    private GuidedClaim reached(Object claim, String name, StackTraceElement where, int round) {
         return stated(
-                StatedClaim.Kind.REACHED,
-                StateClaim.class,
-                claim,
-                name,
-                where,
-                IntStream.of(round),
-                at -> List.of(now(at, false)));
+                Kind.REACHED, StateClaim.class, claim, name, where, IntStream.of(round), at -> List.of(now(at, false)));
     }
 }

@@ -20,8 +20,8 @@ import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +45,7 @@ public final class ExactFields {
      * The state functions that a {@code given} reads and an overflow could change. Its code runs on what {@code init} has
      * really left, so it must not be simplified by what the logic says of them.
      */
-    static Set<Function> inexactInGiven(Protocol<?> protocol, TransitionSystem system) {
+    static Set<Function> inexactInGiven(Protocol<?> protocol, RoundSystem system) {
         if (protocol.spec().given().isEmpty()
                 || system.initial().defined().stream().noneMatch(Definedness::isInRange)) {
             return Set.of();

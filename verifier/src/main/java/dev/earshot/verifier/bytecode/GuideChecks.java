@@ -8,7 +8,7 @@ import dev.earshot.specs.loading.Spelling;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.obligation.Witnessed;
 import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance.Witness;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -148,7 +148,7 @@ final class GuideChecks<P> {
      *
      * @param claims what the name stands for, as read
      */
-    void requireExistential(String name, List<StatedClaim> claims) {
+    void requireExistential(String name, List<GuidedClaim> claims) {
         for (Guide<P> guide : accepted) {
             boolean isForEach = guide instanceof Guide.WitnessForEach<P>;
             if (guide.claim().equals(name)
@@ -163,7 +163,7 @@ final class GuideChecks<P> {
         }
     }
 
-    private static boolean fits(Guide<?> guide, StatedClaim claim) {
+    private static boolean fits(Guide<?> guide, GuidedClaim claim) {
         CodePlace where = ClaimReader.place(guide.where());
         return claim.at().stream().anyMatch(at -> {
             List<Witness> own = claim.guidance().witnesses(at.round()).stream()

@@ -21,7 +21,6 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +40,7 @@ final class Handover {
     private final Model model;
     private final InitialState initial;
     private final Init init;
+    final List<Definedness> operations = new ArrayList<>();
 
     Handover(Machine machine, InitialState initial, Init init) {
         this.machine = machine;
@@ -65,6 +65,7 @@ final class Handover {
         model.started().put(sequence.get().part(Side.SECOND), start(sequence.get(), where, any, now));
         Model.Started started = start(sequence.get(), where, p, values);
         defined.addAll(started.defined());
+        operations.addAll(started.defined());
         return List.copyOf(started.values().values());
     }
 
@@ -92,8 +93,7 @@ final class Handover {
         for (int i = 0; i < keys.size(); i++) {
             values.put(keys.get(i), (second.contains(model.owner(keys.get(i))) ? after : before).get(i));
         }
-        return new Model.Started(
-                p, values, defined.stream().map(Settled::ofHandover).toList());
+        return new Model.Started(p, values, defined);
     }
 
     /** What the first part hands over; empty if it never has an output. */

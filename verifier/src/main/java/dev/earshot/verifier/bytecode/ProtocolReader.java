@@ -45,10 +45,10 @@ import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Sequencing;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -98,7 +98,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     }
 
     /** Reads all of it; what cannot be read is recorded, and the result then means nothing. */
-    TransitionSystem read() {
+    RoundSystem read() {
         model.whole().all().forEach(part -> {
             machine.reproducible.requireOf(part.type());
             requireSameConstants(part);
@@ -113,18 +113,19 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             rounds.add(round(i, handover));
         }
         ClaimReader<P> claims = new ClaimReader<>(protocol.spec(), machine, protocol);
-        return new TransitionSystem(
+        return new RoundSystem(
                 protocol.name(),
                 model.variables(),
                 model.parameters(),
                 claims.constraints(),
                 initial,
-                new Places(model.order().opening(), model.order().perPhase()).mark(rounds),
+                rounds,
                 List.of(),
                 claims.assumptions(),
                 claims.enforced(),
                 claims.claims(),
-                claims.terminations());
+                claims.terminations(),
+                Sequencing.of(model.order().opening(), model.order().perPhase(), handover.operations));
     }
 
     /** A constant of one process must be the same in the next one that is made. */

@@ -22,6 +22,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Presence;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.nio.file.Path;
@@ -96,14 +97,14 @@ public final class Reader {
             Refusals ignored = new Refusals(new SourceLines(List.of()));
             Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
             machine.iteration = new Iterations();
-            return Constructors.invariants(machine, system.variables());
+            return Constructors.invariants(machine, system.model().variables());
         });
     }
 
     private <P extends RoundProcess<?, ?>> Reading reading(
             Protocol<P> protocol, boolean isLate, Runnable checkpoint, Consumer<ClosingRule> rules) {
         Refusals refusals = new Refusals(new SourceLines(roots));
-        Optional<TransitionSystem> read = Optional.empty();
+        Optional<RoundSystem> read = Optional.empty();
         List<String> notes = List.of();
         List<ClosingRule> closing = List.of();
         try {
@@ -123,11 +124,12 @@ public final class Reader {
         if (!refusals.all().isEmpty()) {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
-        TransitionSystem said = read.orElseThrow();
-        TransitionSystem system = Presence.use(said, ExactFields.inexactInGiven(protocol, said));
+        RoundSystem said = read.orElseThrow();
+        RoundSystem system = Presence.use(said, ExactFields.inexactInGiven(protocol, said));
         UnaryOperator<Term> restated = Presence.restating(said, system);
         closing.forEach(rule -> rules.accept(rule.map(restated)));
-        return new Reading(read, Optional.of(system), List.of(), notes, Mentions.of(protocol));
+        return new Reading(
+                Optional.of(said.view()), Optional.of(system.view()), List.of(), notes, Mentions.of(protocol));
     }
 
     private static void refuse(Protocol<?> protocol, Unreadable problem, Refusals refusals) {
@@ -142,7 +144,7 @@ public final class Reader {
     }
 
     /** A proof for altered messages is easily taken for one that covers forged messages too. */
-    private static Stream<String> silences(Protocol<?> protocol, TransitionSystem system) {
+    private static Stream<String> silences(Protocol<?> protocol, RoundSystem system) {
         return system.rounds().stream()
                 .filter(round -> protocol.isAltered() && round.sends() != Literal.TRUE)
                 .map(

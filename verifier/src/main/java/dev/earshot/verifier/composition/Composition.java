@@ -1,12 +1,12 @@
 package dev.earshot.verifier.composition;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.parts.Side;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Settled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,10 +17,10 @@ import java.util.function.Function;
  *
  * @param notes what its verdicts rest on
  */
-public record Composition(TransitionSystem system, List<String> notes) {
+public record Composition(RoundSystem system, List<String> notes) {
     /** Verifies the parts of a sequence, each on its own. The claims of one that is of no use stay to be proved. */
     public static <P extends RoundProcess<?, ?>> Composition of(
-            Protocol<P> protocol, TransitionSystem system, Function<Protocol<?>, Report> verifier) {
+            Protocol<P> protocol, RoundSystem system, Function<Protocol<?>, Report> verifier) {
         if (!Inside.whole(protocol).isSequence()) {
             return new Composition(system, List.of());
         }
@@ -48,7 +48,7 @@ public record Composition(TransitionSystem system, List<String> notes) {
             notes.add(
                     "the verdicts cover only parameters that keep those of each part between -2^24 and 2^24; engines refuse others");
         }
-        return new Composition(Settled.in(system, settled), notes);
+        return new Composition(system.withSettled(settled), notes);
     }
 
     private static String restsOn(String part, Report report) {

@@ -6,8 +6,8 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.parts.Inherited;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.parts.Side;
@@ -21,10 +21,11 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Settled;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,14 +45,14 @@ import java.util.stream.Stream;
  */
 public final class SequenceRule<P extends RoundProcess<?, ?>> {
     private final Protocol<P> whole;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Side side;
     private final Part part;
     private final Protocol<?> alone;
     private final Inherited<P> inherited;
 
     /** The rule for one side of a sequence that was read, with all its claims, as this system. */
-    public SequenceRule(Protocol<P> whole, TransitionSystem system, Side side) {
+    public SequenceRule(Protocol<P> whole, RoundSystem system, Side side) {
         int index = side == Side.FIRST ? 0 : 1;
         this.whole = whole;
         this.system = system;
@@ -146,12 +147,12 @@ public final class SequenceRule<P extends RoundProcess<?, ?>> {
                         proved.contains(it.name()) && whole.spec().claims().contains(it) && !outlivesAlive(it))
                 .map(Claim::name)
                 .collect(Collectors.toSet());
-        Set<GoodRounds> terminations = new HashSet<>();
-        Map<GoodRounds, Term> goals = new HashMap<>();
+        Set<RoundChain> terminations = new HashSet<>();
+        Map<RoundChain, Term> goals = new HashMap<>();
         for (GoodPhases<P> known : inherited.stated().terminations()) {
             if (whole.spec().terminations().contains(known) && proved.contains(known.name())) {
                 terminations.add(read(known));
-                List<GoodRounds.Link> links = read(known).links();
+                List<RoundChain.Link> links = read(known).links();
                 Term goal = links.get(links.size() - 1).reached().at().get(0).formula();
                 whole.spec().terminations().stream()
                         .filter(it -> !it.equals(known) && withoutGoal(it).equals(withoutGoal(known)))
@@ -161,7 +162,7 @@ public final class SequenceRule<P extends RoundProcess<?, ?>> {
         return new Settled(label(), part.start(), part.end(), claims, needsStart(), terminations, goals);
     }
 
-    private GoodRounds read(GoodPhases<P> phases) {
+    private RoundChain read(GoodPhases<P> phases) {
         return system.terminations().get(whole.spec().terminations().indexOf(phases));
     }
 
@@ -195,14 +196,14 @@ public final class SequenceRule<P extends RoundProcess<?, ?>> {
 
     /** Processes may have crashed before the second part starts. Its induction holds all the same, but not its base. */
     private boolean needsStart() {
-        Stream<StatedClaim> ofGoodRounds = system.terminations().stream()
+        Stream<GuidedClaim> ofGoodRounds = system.terminations().stream()
                 .filter(it -> isOwn(it.name()))
                 .flatMap(it -> Stream.concat(
                         it.start().stream(),
                         it.links().stream()
                                 .flatMap(
                                         link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached())))));
-        Stream<StatedClaim> others = Stream.concat(system.assumptions().stream(), system.claims().stream())
+        Stream<GuidedClaim> others = Stream.concat(system.assumptions().stream(), system.claims().stream())
                 .filter(it -> isOwn(it.name()));
         return side == Side.SECOND && Stream.concat(ofGoodRounds, others).anyMatch(SequenceRule::speaksOfAlive);
     }
@@ -211,7 +212,7 @@ public final class SequenceRule<P extends RoundProcess<?, ?>> {
         return name.startsWith(inherited.name(""));
     }
 
-    private static boolean speaksOfAlive(StatedClaim claim) {
+    private static boolean speaksOfAlive(GuidedClaim claim) {
         return claim.at().stream()
                 .flatMap(StatedClaim.At::terms)
                 .map(Rewriting::functions)

@@ -29,13 +29,15 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.JavaValues;
 import java.util.ArrayList;
@@ -61,15 +63,25 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     private final Loader<P> loader;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final boolean hasInferredGoals;
 
     /** Executes models of this system, which was read from what the loader loads. */
     public Counterexamples(Loader<P> loader, TransitionSystem system) {
+        this(loader, system.model());
+    }
+
+    /**
+     * Executes models of this system, which was read from what the loader loads.
+     *
+     * @hidden
+     */
+    @Internal
+    public Counterexamples(Loader<P> loader, RoundSystem system) {
         this(loader, system, false);
     }
 
-    private Counterexamples(Loader<P> loader, TransitionSystem system, boolean hasInferredGoals) {
+    private Counterexamples(Loader<P> loader, RoundSystem system, boolean hasInferredGoals) {
         this.loader = loader;
         this.system = system;
         this.hasInferredGoals = hasInferredGoals;
@@ -92,6 +104,16 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
      * @throws AssertionError if the real code contradicts the model
      */
     public Execution execute(Obligation obligation, Structure structure) {
+        return execute(obligation.model(), structure);
+    }
+
+    /**
+     * Executes a model in which the hypotheses of the obligation hold and its goal does not.
+     *
+     * @hidden
+     */
+    @Internal
+    public Execution execute(ProofObligation obligation, Structure structure) {
         StructureReader decoding = new StructureReader(system, structure);
         try {
             return execute(obligation, decoding, structure);
@@ -106,18 +128,18 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     /** The computation that overflows in the model, if any: in the initial state, the round or the claim. */
-    private Optional<Definedness> overflow(Obligation obligation, Structure structure) {
+    private Optional<Definedness> overflow(ProofObligation obligation, Structure structure) {
         List<Definedness> computed = new ArrayList<>(system.initial().defined());
         if (obligation.kind() != Kind.INITIAL) {
             computed = new ArrayList<>(system.rounds().get(obligation.round()).defined());
         }
-        List<StatedClaim> claims = new ArrayList<>(system.claims());
-        for (GoodRounds chain : system.terminations()) {
+        List<GuidedClaim> claims = new ArrayList<>(system.claims());
+        for (RoundChain chain : system.terminations()) {
             chain.links().forEach(link -> claims.add(link.reached()));
         }
         int here = obligation.round();
-        int next = Places.of(system).place(here + 1);
-        for (StatedClaim claim : claims) {
+        int next = system.places().place(here + 1);
+        for (GuidedClaim claim : claims) {
             for (StatedClaim.At at : claim.at()) {
                 for (Definedness each : at.defined()) {
                     if (at.round() == here) {
@@ -141,7 +163,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         return Evaluator.holds(formula, StructureReader.completed(model, formula));
     }
 
-    private Execution execute(Obligation obligation, StructureReader decoding, Structure structure) {
+    private Execution execute(ProofObligation obligation, StructureReader decoding, Structure structure) {
         Map<String, Integer> parameters = new LinkedHashMap<>();
         system.parameters().forEach(it -> parameters.put(Vocabulary.fieldOf(it), decoding.parameter(it)));
         if (decoding.phase() >= Limits.ROUNDS / system.rounds().size()
@@ -156,7 +178,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             return new Execution.Undefined("it is false for the parameters " + parameters
                     + ", with which no process can be made: " + e.getMessage() + "; a constraint can exclude them");
         }
-        Origin origin = Origin.of(obligation);
+        Origin origin = obligation.origin();
         if (obligation.kind() == Kind.IN_RANGE || !isExecuted(origin)) {
             String state = origin == Origin.GIVEN ? "an initial state" : "a state that satisfies the invariants";
             return new Execution.Undefined(
@@ -172,13 +194,13 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         }
         boolean initial = obligation.kind() == Kind.INITIAL;
         RoundRelation relation = system.rounds().get(obligation.round());
-        int round = initial ? 0 : Places.of(system).round(decoding.phase(), obligation.round());
+        int round = initial ? 0 : system.places().round(decoding.phase(), obligation.round());
         boolean steps = !initial && obligation.kind() != Kind.FOLLOWS && !isAboutState(origin);
         Schedule schedule = new Schedule(
                 protocol.type().getName(),
                 parameters,
                 decoding.inputs(),
-                decoding.coordinators(Places.of(system).phase(round) + 1),
+                decoding.coordinators(system.places().phase(round) + 1),
                 initial ? decoding.initialCoins() : steps ? decoding.coins(relation, round) : List.of(),
                 steps ? List.of(decoding.heardOf(relation)) : List.of(),
                 initial ? Optional.empty() : Optional.of(moment(decoding, round)));
@@ -197,7 +219,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         return decoding.n() + (decoding.n() == 1 ? " process" : " processes");
     }
 
-    private static boolean isAbout(Obligation obligation, Definedness operation) {
+    private static boolean isAbout(ProofObligation obligation, Definedness operation) {
         return operation.where().equals(obligation.where()) && obligation.name().contains(operation.what());
     }
 
@@ -211,7 +233,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     private Execution run(
-            Obligation obligation,
+            ProofObligation obligation,
             RoundRelation relation,
             StructureReader decoding,
             Protocol<P> protocol,
@@ -303,9 +325,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether the code throws whenever the operation is not defined. */
-    private boolean isExact(Obligation obligation, RoundRelation relation) {
-        List<StatedClaim> claims = new ArrayList<>(system.claims());
-        for (GoodRounds chain : system.terminations()) {
+    private boolean isExact(ProofObligation obligation, RoundRelation relation) {
+        List<GuidedClaim> claims = new ArrayList<>(system.claims());
+        for (RoundChain chain : system.terminations()) {
             chain.start().ifPresent(claims::add);
             chain.links().forEach(link -> claims.add(link.reached()));
         }
@@ -332,7 +354,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                         operator.kind() == MailboxOperator.Kind.ANY || operator.kind() == MailboxOperator.Kind.ARG_MAX);
     }
 
-    private static String expected(Obligation obligation) {
+    private static String expected(ProofObligation obligation) {
         return switch (obligation.kind()) {
             case DEFINED, IN_RANGE -> Violation.DEFINEDNESS;
             case LINK -> obligation.alternatives().get(0).goal().label();
@@ -340,7 +362,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         };
     }
 
-    private Optional<Violation> goal(Obligation obligation, Protocol<P> protocol, Lockstep<P> run) {
+    private Optional<Violation> goal(ProofObligation obligation, Protocol<P> protocol, Lockstep<P> run) {
         ClaimWatch<P> watch = new ClaimWatch<>(protocol);
         if (obligation.kind() == Kind.DEFINED) {
             return throwing(protocol, run, watch);
@@ -361,7 +383,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     /** What the obligation assumes of the heard-of sets of its round. */
-    private List<Assumption<P>> conditions(Obligation obligation, Protocol<P> protocol) {
+    private List<Assumption<P>> conditions(ProofObligation obligation, Protocol<P> protocol) {
         List<Assumption<P>> all = new ArrayList<>(protocol.spec().assumptions());
         protocol.spec().terminations().stream()
                 .filter(phases -> phases.name().equals(obligation.claim()))

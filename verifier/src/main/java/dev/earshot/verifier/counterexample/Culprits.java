@@ -7,11 +7,11 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.validation.ExecutedStructure;
 import java.util.EnumMap;
 import java.util.List;
@@ -27,17 +27,17 @@ import java.util.Optional;
  */
 @Internal
 public final class Culprits {
-    private final TransitionSystem read;
+    private final RoundSystem read;
 
     /** Explains by this system, as it was read and before anything was simplified. */
-    public Culprits(TransitionSystem read) {
+    public Culprits(RoundSystem read) {
         this.read = read;
     }
 
     /** The parts that are false where the run ends; none where that cannot be told. */
     public List<FalsePart> of(Trace trace) {
         Optional<Violation> violation = trace.violation();
-        Optional<StatedClaim> claim = violation.flatMap(it -> stated(it.claim()));
+        Optional<GuidedClaim> claim = violation.flatMap(it -> stated(it.claim()));
         if (claim.isEmpty()) {
             return List.of();
         }
@@ -48,7 +48,7 @@ public final class Culprits {
         if (at < 0 || last >= trace.states().size()) {
             return List.of();
         }
-        Optional<StatedClaim.At> reading = claim.get().at(Places.of(read).place(first + at));
+        Optional<StatedClaim.At> reading = claim.get().at(read.places().place(first + at));
         try {
             return reading.map(it -> new FalseParts(it, claim.get().where(), structure(trace, at, last)).all())
                     .orElse(List.of());
@@ -58,9 +58,9 @@ public final class Culprits {
         }
     }
 
-    private Optional<StatedClaim> stated(String name) {
-        for (GoodRounds chain : read.terminations()) {
-            for (GoodRounds.Link link : chain.links()) {
+    private Optional<GuidedClaim> stated(String name) {
+        for (RoundChain chain : read.terminations()) {
+            for (RoundChain.Link link : chain.links()) {
                 if (name.equals(chain.name() + ": " + link.reached().name())
                         || name.equals(link.reached().name())) {
                     return Optional.of(link.reached());
@@ -95,7 +95,7 @@ public final class Culprits {
         states.put(Tense.NOW, trace.states().get(at));
         states.put(Tense.AFTER, trace.states().get(last));
         HeardOfSets hearing = at < schedule.rounds().size() ? schedule.rounds().get(at) : HeardOfSets.complete(n);
-        int phase = Places.of(read).phase(first(trace) + at);
+        int phase = read.places().phase(first(trace) + at);
         return ExecutedStructure.of(
                 read,
                 new ExecutedStructure.Executed(

@@ -21,12 +21,12 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.reduction.Unrolling;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,11 +43,11 @@ import java.util.stream.Collectors;
  */
 @Internal
 public final class Runs {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Premises premises;
 
     /** Runs of the system. */
-    public Runs(TransitionSystem system) {
+    public Runs(RoundSystem system) {
         this.system = system;
         this.premises = new Premises(system);
     }
@@ -56,25 +56,25 @@ public final class Runs {
      * The sequent whose counterexamples are the runs of this many rounds at whose end the claim is false (or true, for
      * a reachability claim). Empty if the claim does not apply at that moment.
      */
-    public Optional<Sequent> breaking(StatedClaim claim, int rounds) {
+    public Optional<Sequent> breaking(GuidedClaim claim, int rounds) {
         return breaking(List.of(claim), rounds);
     }
 
     /** The same for any of several claims, which are all about steps or all about states. */
-    public Optional<Sequent> breaking(List<StatedClaim> claims, int rounds) {
+    public Optional<Sequent> breaking(List<GuidedClaim> claims, int rounds) {
         boolean step = claims.get(0).kind() == StatedClaim.Kind.STEP;
         if (step && rounds == 0) {
             return Optional.empty();
         }
         int moment = step ? rounds - 1 : rounds;
         List<Term> goals = new ArrayList<>();
-        for (StatedClaim claim : claims) {
-            claim.at(Places.of(system).place(moment)).ifPresent(at -> {
+        for (GuidedClaim claim : claims) {
+            claim.at(system.places().place(moment)).ifPresent(at -> {
                 boolean reached = claim.kind() == StatedClaim.Kind.REACHABLE;
                 goals.add(Terms.implies(inRange(at.defined()), reached ? Terms.not(at.formula()) : at.formula()));
             });
         }
-        String names = claims.stream().map(StatedClaim::name).collect(Collectors.joining(", "));
+        String names = claims.stream().map(GuidedClaim::name).collect(Collectors.joining(", "));
         return goals.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Unrolling(initial(), steps(rounds))
@@ -92,7 +92,7 @@ public final class Runs {
     public Sequent choosingAsCode(Sequent runs, int rounds) {
         List<Unrolling.Step> choices = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
-            RoundRelation relation = system.rounds().get(Places.of(system).place(round));
+            RoundRelation relation = system.rounds().get(system.places().place(round));
             List<Labelled> firsts = relation.operators().stream()
                     .filter(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX)
                     .filter(it -> Tie.of(it) != Tie.UNKNOWN)
@@ -126,11 +126,11 @@ public final class Runs {
      * The sequent whose counterexamples are the runs of this many rounds after which the state is one from which the
      * good rounds start. Empty if no phase starts there, or if they start from any state.
      */
-    public Optional<Sequent> starting(GoodRounds chain, int rounds) {
-        return !Places.of(system).startsPhase(rounds)
+    public Optional<Sequent> starting(RoundChain chain, int rounds) {
+        return !system.places().startsPhase(rounds)
                 ? Optional.empty()
                 : chain.start()
-                        .flatMap(start -> start.at(Places.of(system).opening())
+                        .flatMap(start -> start.at(system.places().opening())
                                 .map(at -> new Labelled(start.name(), Terms.not(at.formula()))))
                         .map(goal -> new Unrolling(initial(), steps(rounds))
                                 .claiming(goal.label() + " after " + rounds + " rounds", goal, phase(rounds), rounds));
@@ -141,8 +141,8 @@ public final class Runs {
      * condition, though its heard-of sets do not satisfy the assumption. Empty if nothing is enforced, or nothing
      * assumed there.
      */
-    public Optional<Sequent> unenforced(StatedClaim assumption, int rounds) {
-        int index = Places.of(system).place(rounds);
+    public Optional<Sequent> unenforced(GuidedClaim assumption, int rounds) {
+        int index = system.places().place(rounds);
         return system.enforced()
                 .flatMap(enforced -> assumption.at(index).map(at -> {
                     List<Term> known = new ArrayList<>(List.of(enforced.formula(index)));
@@ -166,8 +166,7 @@ public final class Runs {
         if (rounds == 0) {
             return undefinedInit();
         }
-        List<Definedness> all =
-                system.rounds().get(Places.of(system).place(last)).defined();
+        List<Definedness> all = system.rounds().get(system.places().place(last)).defined();
         List<Term> throwing = all.stream()
                 .filter(each -> !each.isInRange())
                 .map(Definedness::closed)
@@ -198,7 +197,7 @@ public final class Runs {
      * not defined, whether or not the assumptions allow another round. Empty if these have no such operation.
      */
     public Optional<Sequent> undefinedBeforeHearing(int rounds) {
-        RoundRelation next = system.rounds().get(Places.of(system).place(rounds));
+        RoundRelation next = system.rounds().get(system.places().place(rounds));
         List<Definedness> all =
                 next.defined().stream().filter(next::isBeforeHearing).toList();
         List<Term> throwing = all.stream()
@@ -221,7 +220,7 @@ public final class Runs {
     }
 
     private Map<Function, Term> phase(int round) {
-        return Map.of(Vocabulary.PHASE, Terms.integer(Places.of(system).phase(round)));
+        return Map.of(Vocabulary.PHASE, Terms.integer(system.places().phase(round)));
     }
 
     private List<Labelled> initial() {
@@ -245,7 +244,7 @@ public final class Runs {
     private List<Unrolling.Step> steps(int rounds, int knownDefined) {
         List<Unrolling.Step> steps = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
-            int index = Places.of(system).place(round);
+            int index = system.places().place(round);
             List<Labelled> relation = premises.environment(index);
             relation.add(premises.relationOf(index));
             relation.add(new Labelled(
@@ -269,11 +268,11 @@ public final class Runs {
         List<RecordedCoins.Toss> coins = new ArrayList<>(initially.initialCoins());
         for (int round = 0; round < rounds; round++) {
             StructureReader then = new StructureReader(system, at(run, round));
-            RoundRelation relation = system.rounds().get(Places.of(system).place(round));
+            RoundRelation relation = system.rounds().get(system.places().place(round));
             heard.add(then.heardOf(relation));
             coins.addAll(then.coins(relation, round));
         }
-        List<Pid> coordinators = initially.coordinators(Places.of(system).phase(rounds) + 1);
+        List<Pid> coordinators = initially.coordinators(system.places().phase(rounds) + 1);
         return new Schedule(type.getName(), parameters, initially.inputs(), coordinators, coins, heard);
     }
 
@@ -302,7 +301,7 @@ public final class Runs {
                 run.table(then).forEach((arguments, value) -> builder.set(function, arguments, value));
             }
         }
-        builder.set(Vocabulary.PHASE, new Value.Int(Places.of(system).phase(moment)));
+        builder.set(Vocabulary.PHASE, new Value.Int(system.places().phase(moment)));
         return builder.build();
     }
 }

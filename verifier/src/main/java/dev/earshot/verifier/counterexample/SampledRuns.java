@@ -1,6 +1,5 @@
 package dev.earshot.verifier.counterexample;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
@@ -369,7 +368,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         if (runs.isEmpty()) {
             return stage.effort;
         }
-        int phases = Math.max(PHASES, RoundOrder.of(instance.rounds()).phase(n + 2) + 1);
+        int phases = Math.max(PHASES, instance.roundOrder().phase(n + 2) + 1);
         boolean isLong = n <= SMALL && random.nextInt(n == 1 ? 16 : 256) == 0;
         Optional<GuidedRuns.Hit> hit = runs.get()
                 .run(

@@ -13,7 +13,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ public final class SmallNumbers {
     }
 
     /** The model with numbers that are easier to read. */
-    public static Structure in(Structure model, Obligation obligation) {
+    public static Structure in(Structure model, ProofObligation obligation) {
         return in(
                 model,
                 obligation.alternatives().stream()

@@ -17,8 +17,8 @@ import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Coin;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.JavaValues;
 import java.util.ArrayList;
@@ -36,10 +36,10 @@ final class StructureReader {
      */
     private static final int LARGEST_NUMBER = 1 << 16;
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Structure structure;
 
-    StructureReader(TransitionSystem system, Structure structure) {
+    StructureReader(RoundSystem system, Structure structure) {
         this.system = system;
         this.structure = structure;
     }

@@ -1,12 +1,11 @@
 package dev.earshot.verifier.diagnosis;
 
+import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
-import java.util.AbstractList;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,56 +15,53 @@ import org.jspecify.annotations.NullMarked;
  */
 @Internal
 @NullMarked
-public final class ReportNotes extends AbstractList<String> {
-    private final List<String> all;
-    private final Set<String> selfChecks;
+public record ReportNotes(List<String> all, Set<String> ofSelfChecks) {
+    /** No notes. */
+    public static final ReportNotes NONE = new ReportNotes(List.of(), Set.of());
 
-    private ReportNotes(List<String> all, Set<String> selfChecks) {
-        this.all = List.copyOf(all);
-        this.selfChecks = Set.copyOf(selfChecks);
+    /** Copies the collections. */
+    public ReportNotes {
+        all = List.copyOf(all);
+        ofSelfChecks = Set.copyOf(ofSelfChecks);
     }
 
-    /** Notes on self-checks. */
-    public static ReportNotes onSelfChecks(List<String> notes) {
-        return new ReportNotes(notes, Set.copyOf(notes));
+    /** The notes that a {@link #view} stands for. Those of any other list are for authors. */
+    public static ReportNotes of(List<String> notes) {
+        return Attachment.of(notes, ReportNotes.class).orElseGet(() -> NONE.and(notes));
     }
 
-    /** The notes of all parts, in order and each of its kind. */
-    public static ReportNotes joined(List<List<String>> parts) {
-        List<String> all = new ArrayList<>();
-        Set<String> selfChecks = new HashSet<>();
-        for (List<String> part : parts) {
-            all.addAll(part);
-            if (part instanceof ReportNotes notes) {
-                selfChecks.addAll(notes.selfChecks);
-            }
-        }
-        return new ReportNotes(all, selfChecks);
+    /** The notes as a component of a released record. */
+    public List<String> view() {
+        return Attachment.attach(all, this);
     }
 
-    /** Those that are not on self-checks. */
-    public static List<String> forAuthors(List<String> all) {
+    /** Appends notes, each of its kind. */
+    public ReportNotes and(ReportNotes more) {
+        return new ReportNotes(
+                Stream.concat(all.stream(), more.all.stream()).toList(),
+                Stream.concat(ofSelfChecks.stream(), more.ofSelfChecks.stream()).collect(Collectors.toSet()));
+    }
+
+    /** Appends notes for authors. */
+    public ReportNotes and(List<String> more) {
+        return and(new ReportNotes(more, Set.of()));
+    }
+
+    /** Appends notes on self-checks. */
+    public ReportNotes andSelfChecks(List<String> more) {
+        return and(new ReportNotes(more, Set.copyOf(more)));
+    }
+
+    /** The notes that are not on self-checks. */
+    public List<String> forAuthors() {
+        return all.stream().filter(note -> !ofSelfChecks.contains(note)).toList();
+    }
+
+    /** A line for each note on a self-check. */
+    public String selfChecks() {
         return all.stream()
-                .filter(note -> !(all instanceof ReportNotes notes && notes.selfChecks.contains(note)))
-                .toList();
-    }
-
-    /** A line for each of the others. */
-    public static String selfChecks(List<String> all) {
-        List<String> shown = forAuthors(all);
-        return all.stream()
-                .filter(note -> !shown.contains(note))
+                .filter(ofSelfChecks::contains)
                 .map(note -> "note: " + note + "\n")
                 .collect(Collectors.joining());
-    }
-
-    @Override
-    public String get(int index) {
-        return all.get(index);
-    }
-
-    @Override
-    public int size() {
-        return all.size();
     }
 }

@@ -6,7 +6,6 @@ import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
@@ -181,7 +180,7 @@ public final class Explorer {
                 done.search().bounded() ? OptionalInt.of(done.plan().rounds().bound()) : OptionalInt.empty(),
                 done.search().tally(),
                 results,
-                ReportNotes.joined(List.of(Notes.of(done), refutations.unshown())),
+                Notes.of(done).and(refutations.unshown()).view(),
                 Duration.ofNanos(System.nanoTime() - started));
         return verdict(done, refutations.unshown(), summary, counterexamples);
     }

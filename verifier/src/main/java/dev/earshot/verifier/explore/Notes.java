@@ -37,7 +37,7 @@ public final class Notes {
                 + done.plan().setup().domain().size() + rounds + turns;
     }
 
-    static List<String> of(Searches.Done<?> done) {
+    static ReportNotes of(Searches.Done<?> done) {
         List<String> notes = new ArrayList<>();
         List<String> details = new ArrayList<>();
         ExplorationOptions options = done.plan().setup().options();
@@ -120,7 +120,7 @@ public final class Notes {
                     "states are told apart by 64-bit fingerprints; the chance that one was missed is below %.1e",
                     found * found / Math.pow(2, 65)));
         }
-        return ReportNotes.joined(List.of(notes, ReportNotes.onSelfChecks(details)));
+        return ReportNotes.of(notes).andSelfChecks(details);
     }
 
     private static boolean isPremise(Refinement.What what) {

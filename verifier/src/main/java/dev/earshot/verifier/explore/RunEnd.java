@@ -3,7 +3,6 @@ package dev.earshot.verifier.explore;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Moment;
@@ -65,7 +64,7 @@ record RunEnd(Schedule run, Schedule root) {
                 Stream.of(run.values()).map(Arrays::asList).toList());
         int last = allStay
                 ? Integer.MAX_VALUE
-                : Math.max(asked.get(), RoundOrder.of(protocol.rounds()).phase(run.round()));
+                : Math.max(asked.get(), protocol.roundOrder().phase(run.round()));
         List<Pid> staying = IntStream.rangeClosed(
                         0,
                         Math.min(

@@ -5,12 +5,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.HeldRounds;
 import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Field;
@@ -68,7 +67,7 @@ public record CodeFacts(
         return new CodeFacts(
                 anything
                         || everything.uses().contains(Known.Use.ROUND_NUMBER)
-                        || RoundOrder.of(protocol.rounds()).opening() > 0,
+                        || protocol.roundOrder().opening() > 0,
                 tellsApart(everything),
                 anything || everything.uses().contains(Known.Use.NUMBER_OF_PROCESS),
                 tellsApart(processes),

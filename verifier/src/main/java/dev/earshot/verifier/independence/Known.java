@@ -2,13 +2,13 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.Joint;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.Joint;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;

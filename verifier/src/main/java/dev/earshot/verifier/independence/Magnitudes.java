@@ -14,8 +14,8 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,14 +35,14 @@ final class Magnitudes {
     /** A number beyond this is no phase that a run reaches, and serves as a sentinel. */
     private static final double FAR = 0x1p30;
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final int n;
     private final Map<Function, List<Magnitude>> functions = new HashMap<>();
     private final Map<Function, Integer> changes = new HashMap<>();
     private final Set<Function> counters = new HashSet<>();
     private final TermMemo<List<Magnitude>> known = new TermMemo<>();
 
-    Magnitudes(TransitionSystem system, int n, Map<String, Integer> parameters, boolean fromAnyState) {
+    Magnitudes(RoundSystem system, int n, Map<String, Integer> parameters, boolean fromAnyState) {
         this.system = system;
         this.n = n;
         functions.put(Function.N, List.of(Magnitude.between(n, n)));

@@ -13,12 +13,12 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tautology;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -53,12 +53,12 @@ final class PhaseUse {
         }
     }
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Magnitudes magnitudes;
     private final Certainty certainty;
     private final int n;
     private final BiFunction<RoundRelation, String, CodePlace> assignments;
-    private final List<StatedClaim> claims = new ArrayList<>();
+    private final List<GuidedClaim> claims = new ArrayList<>();
     private final Map<Function, Long> scales = new HashMap<>();
     private final List<List<Definedness>> conditions = new ArrayList<>();
     private final Set<Term> checked = new HashSet<>();
@@ -78,7 +78,7 @@ final class PhaseUse {
      * @param assignments where a round assigns a field
      */
     PhaseUse(
-            TransitionSystem system,
+            RoundSystem system,
             int n,
             Magnitudes magnitudes,
             Set<String> names,
@@ -95,7 +95,7 @@ final class PhaseUse {
         system.assumptions().stream()
                 .filter(claim -> names.contains(claim.name()))
                 .forEach(claims::add);
-        for (GoodRounds good : system.terminations()) {
+        for (RoundChain good : system.terminations()) {
             if (names.contains(good.name())) {
                 good.start().ifPresent(claims::add);
                 good.links().forEach(link -> {

@@ -1,6 +1,5 @@
 package dev.earshot.verifier.independence;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Assignments;
@@ -77,7 +76,7 @@ public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String ob
             Set<String> claims,
             boolean fromAnyState,
             Runnable checkpoint) {
-        if (RoundOrder.of(protocol.rounds()).opening() > 0) {
+        if (protocol.roundOrder().opening() > 0) {
             return blocked("the algorithm has opening rounds");
         }
         if (protocol.isAltered()) {

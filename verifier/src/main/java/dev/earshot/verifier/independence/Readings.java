@@ -6,9 +6,10 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Presence;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -30,12 +31,12 @@ public final class Readings {
     private Readings() {}
 
     /** Takes over the system that the caller has read of the protocol, with all its claims; empty if it was refused. */
-    public static void offer(Protocol<?> protocol, Optional<TransitionSystem> read) {
+    public static void offer(Protocol<?> protocol, Optional<RoundSystem> read) {
         READ.put(protocol, new SoftReference<>(new Read(read, "")));
     }
 
     /** The system as the code says it, or else the first refusal in one line. */
-    record Read(Optional<TransitionSystem> system, String refusal) {
+    record Read(Optional<RoundSystem> system, String refusal) {
         /** Whether {@code output} and {@code enough} were read too. */
         boolean isWhole() {
             return system.isPresent()
@@ -51,7 +52,7 @@ public final class Readings {
 
         /** Whether a loop may end before the element at which it would throw. The relation does not show its order. */
         boolean mayMissFailure() {
-            TransitionSystem read = system.orElseThrow();
+            RoundSystem read = system.orElseThrow();
             return Stream.concat(
                             Stream.of(read.initial().defined()),
                             read.rounds().stream()
@@ -63,14 +64,14 @@ public final class Readings {
 
         /** The claims, assumptions and terminations that have such a loop, by name. */
         Set<String> partialClaims() {
-            TransitionSystem read = system.orElseThrow();
+            RoundSystem read = system.orElseThrow();
             Set<String> names = new HashSet<>();
             Stream.of(read.claims(), read.assumptions(), read.constraints())
                     .flatMap(List::stream)
                     .filter(Read::isPartial)
                     .forEach(claim -> names.add(claim.name()));
-            for (GoodRounds good : read.terminations()) {
-                Stream<StatedClaim> links = good.links().stream()
+            for (RoundChain good : read.terminations()) {
+                Stream<GuidedClaim> links = good.links().stream()
                         .flatMap(link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached())));
                 if (Stream.concat(good.start().stream(), links).anyMatch(Read::isPartial)) {
                     names.add(good.name());
@@ -79,7 +80,7 @@ public final class Readings {
             return names;
         }
 
-        private static boolean isPartial(StatedClaim claim) {
+        private static boolean isPartial(GuidedClaim claim) {
             return claim.at().stream()
                     .flatMap(at -> at.defined().stream())
                     .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
@@ -95,7 +96,7 @@ public final class Readings {
         return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {
             Reading reading = BoundedReading.of(protocol, checkpoint);
             Read read = new Read(
-                    reading.read(),
+                    reading.read().map(TransitionSystem::model),
                     reading.refusals().stream()
                             .flatMap(each -> each.toString().lines())
                             .findFirst()

@@ -12,10 +12,10 @@ import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,37 +34,18 @@ public final class Inference {
      * @param states how many states of executed runs these were tried on
      * @param counterexamples how many counterexamples to induction chose among them
      * @param report the verification of the algorithm with the statements
+     * @param isExhausted whether the search ended because its budget of effort was used up
      */
-    public record Result(List<String> statements, int candidates, int states, int counterexamples, Report report) {
+    public record Result(
+            List<String> statements,
+            int candidates,
+            int states,
+            int counterexamples,
+            Report report,
+            boolean isExhausted) {
         /** Copies the list. */
         public Result {
-            statements = statements instanceof Listed ? statements : List.copyOf(statements);
-        }
-
-        /** Whether the search ended because its budget of effort was used up. */
-        public boolean isExhausted() {
-            return statements instanceof Listed listed && listed.isExhausted;
-        }
-    }
-
-    /** Statements that carry how the search ended, since the components of a released record are fixed. */
-    private static final class Listed extends AbstractList<String> {
-        private final List<String> statements;
-        private final boolean isExhausted;
-
-        Listed(List<String> statements, boolean isExhausted) {
-            this.statements = statements;
-            this.isExhausted = isExhausted;
-        }
-
-        @Override
-        public String get(int index) {
-            return statements.get(index);
-        }
-
-        @Override
-        public int size() {
-            return statements.size();
+            statements = List.copyOf(statements);
         }
     }
 
@@ -111,22 +92,24 @@ public final class Inference {
     private <P extends RoundProcess<?, ?>> Result infer(Protocol<P> whole, Set<String> ignored) {
         Predicate<String> kept = name -> !ignored.contains(name);
         Protocol<P> protocol = whole.withClaims(spec -> spec.include(whole.spec(), kept));
-        TransitionSystem system = reader.read(protocol)
+        RoundSystem system = reader.read(protocol)
                 .system()
+                .map(TransitionSystem::model)
                 .map(read -> RoutineInvariants.added(reader, protocol, read, prover))
                 .orElse(null);
         if (system == null) {
-            return new Result(List.of(), 0, 0, 0, verifier.verify(protocol));
+            return new Result(List.of(), 0, 0, 0, verifier.verify(protocol), false);
         }
         Session session = new Session(system, prover);
         Search.Found found =
                 Search.run(protocol, Instances.of(protocol)::among, session, prover, ignored, EFFORT, progress::at);
         return new Result(
-                new Listed(found.statements(), found.ending() == Search.Ending.EXHAUSTED),
+                found.statements(),
                 found.candidates(),
                 found.states(),
                 found.counterexamples(),
-                verified(protocol, kept, found.statements()));
+                verified(protocol, kept, found.statements()),
+                found.ending() == Search.Ending.EXHAUSTED);
     }
 
     private Report verified(Protocol<?> protocol, Predicate<String> kept, List<String> statements) {

@@ -13,10 +13,10 @@ import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.Places;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,13 +50,13 @@ record Demands(List<Quorum> quorums, boolean needsCoordinator, List<Condition> o
     record Condition(Term formula, String name, String round, boolean isOfGoodRound) {}
 
     /** The conditions before any of them is understood. In them, {@code phase} is the first phase of the chain. */
-    static List<Condition> conditions(TransitionSystem system, GoodRounds chain) {
+    static List<Condition> conditions(RoundSystem system, RoundChain chain) {
         List<Condition> all = new ArrayList<>();
-        Places places = Places.of(system);
+        Places places = system.places();
         for (int i = 0; i < chain.links().size(); i++) {
             int round = places.inPhases(i);
             Term phase = Terms.add(Vocabulary.phase(), Terms.integer(i / places.perPhase()));
-            for (StatedClaim when : chain.links().get(i).conditions()) {
+            for (GuidedClaim when : chain.links().get(i).conditions()) {
                 Term formula = Vocabulary.atPhase(LiveSet.stated(List.of(when), round), phase);
                 add(
                         all,
@@ -69,7 +69,7 @@ record Demands(List<Quorum> quorums, boolean needsCoordinator, List<Condition> o
         Var p = Var.fresh("p", Sort.PID);
         for (int round = 0; round < system.rounds().size(); round++) {
             String name = system.rounds().get(round).name();
-            for (StatedClaim assumption : system.assumptions()) {
+            for (GuidedClaim assumption : system.assumptions()) {
                 add(all, LiveSet.stated(List.of(assumption), round), assumption.name(), name, false);
             }
             if (system.enforced().isPresent()) {

@@ -13,7 +13,9 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.reduction.MailboxAxioms;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.Feature;
@@ -24,12 +26,11 @@ import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.strategy.Form;
 import dev.earshot.verifier.smt.strategy.Scope;
 import dev.earshot.verifier.smt.strategy.Strategy;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,14 +75,14 @@ final class EarlyClosing {
             Scope.ANY,
             3);
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Premises premises;
-    private final GoodRounds chain;
+    private final RoundChain chain;
     private final int round;
     private final RoundRelation relation;
     private final Term when;
     private final List<String> needs;
-    private final StatedClaim then;
+    private final GuidedClaim then;
 
     /** Whether the good round limits what is altered. Then nothing is; otherwise liars do what the assumptions allow. */
     private final boolean isIntact;
@@ -91,12 +92,7 @@ final class EarlyClosing {
 
     /** @param quorums those of the whole chain, since other live sets have no good rounds to miss */
     EarlyClosing(
-            TransitionSystem system,
-            Premises premises,
-            GoodRounds chain,
-            int link,
-            ClosingRule rule,
-            List<Quorum> quorums) {
+            RoundSystem system, Premises premises, RoundChain chain, int link, ClosingRule rule, List<Quorum> quorums) {
         this.system = system;
         this.premises = premises;
         this.chain = chain;
@@ -104,11 +100,11 @@ final class EarlyClosing {
         this.relation = system.rounds().get(round);
         this.when = LiveSet.stated(chain.links().get(link).conditions(), round);
         this.needs = chain.links().get(link).conditions().stream()
-                .map(StatedClaim::name)
+                .map(GuidedClaim::name)
                 .toList();
         this.then = chain.links().get(link).reached();
         this.isIntact = Rewriting.functions(when).contains(Vocabulary.SAFELY_HEARD);
-        List<StatedClaim> from = link == 0
+        List<GuidedClaim> from = link == 0
                 ? chain.start().stream().toList()
                 : List.of(chain.links().get(link - 1).reached());
         this.before = new Labelled("the state before", LiveSet.stated(from, round));
@@ -162,10 +158,18 @@ final class EarlyClosing {
 
     /** A small case in which the round closes early, and the real code then misses the goal of the good round. */
     Optional<EarlyCase> smallCase(
-            Prover prover, int least, int largest, BiFunction<Obligation, Structure, Execution> execute) {
+            Prover prover, int least, int largest, BiFunction<ProofObligation, Structure, Execution> execute) {
         Sequent works = works(premises.stepping(round));
-        Obligation step = new Obligation(
-                Obligation.Kind.LINK, chain.name(), works.name(), then.where(), round, List.of(works), List.of());
+        ProofObligation step = new ProofObligation(
+                Obligation.Kind.LINK,
+                chain.name(),
+                works.name(),
+                then.where(),
+                round,
+                List.of(works),
+                List.of(),
+                Origin.STATEMENT,
+                List.of());
         long effort = 0;
         for (int n = least; n <= largest && effort < SEARCHES; n++) {
             SearchResult result = prover.refute(works, n);
@@ -183,7 +187,7 @@ final class EarlyClosing {
     private Sequent works(List<Labelled> stepping) {
         List<Labelled> given = new ArrayList<>(stepping);
         given.add(before);
-        Term goal = LiveSet.stated(List.of(then), Places.of(system).place(round + 1));
+        Term goal = LiveSet.stated(List.of(then), system.places().place(round + 1));
         return sequent(given, then.name(), system.after(round, goal));
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
@@ -44,7 +45,7 @@ final class LiveSet {
     }
 
     /** The conjunction of what the claims say at this round. */
-    static Term stated(List<StatedClaim> claims, int round) {
+    static Term stated(List<GuidedClaim> claims, int round) {
         return Terms.and(claims.stream()
                 .flatMap(claim -> claim.at(round).stream())
                 .map(StatedClaim.At::formula)

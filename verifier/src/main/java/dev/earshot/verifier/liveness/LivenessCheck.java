@@ -6,16 +6,15 @@ import dev.earshot.verifier.Place;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ public final class LivenessCheck {
     /** The largest group in which a case is searched. */
     private static final int LARGEST = 7;
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final List<ClosingRule> rules;
 
     /**
@@ -55,7 +54,7 @@ public final class LivenessCheck {
      *
      * @param rules those of its rounds, over its state
      */
-    public LivenessCheck(TransitionSystem system, List<ClosingRule> rules) {
+    public LivenessCheck(RoundSystem system, List<ClosingRule> rules) {
         this.system = system;
         this.rules = List.copyOf(rules);
     }
@@ -70,7 +69,8 @@ public final class LivenessCheck {
      *
      * @param execute runs the real code on a counterexample
      */
-    public Findings examine(GoodRounds chain, Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
+    public Findings examine(
+            RoundChain chain, Prover prover, BiFunction<ProofObligation, Structure, Execution> execute) {
         Premises premises = new Premises(system);
         Demands demands = Demands.of(Demands.conditions(system, chain), premises, prover);
         List<Doubt> doubts = new ArrayList<>();
@@ -81,16 +81,16 @@ public final class LivenessCheck {
     }
 
     private Optional<Doubt> doubt(
-            GoodRounds chain,
+            RoundChain chain,
             int index,
             Premises premises,
             Demands demands,
             Prover prover,
-            BiFunction<Obligation, Structure, Execution> execute) {
+            BiFunction<ProofObligation, Structure, Execution> execute) {
         ClosingRule rule = rules.get(index);
         Optional<Doubt> doubt = Optional.empty();
         for (int link = 0; link < chain.links().size(); link++) {
-            if (Places.of(system).inPhases(link) != rule.round()
+            if (system.places().inPhases(link) != rule.round()
                     || chain.links().get(link).conditions().isEmpty()) {
                 continue;
             }
@@ -112,7 +112,7 @@ public final class LivenessCheck {
     }
 
     /** The findings as reports show them, with the positions in the code of this class. */
-    public Liveness described(GoodRounds chain, Findings findings, String className) {
+    public Liveness described(RoundChain chain, Findings findings, String className) {
         List<Liveness.Warning> warnings = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
         for (Doubt doubt : findings.doubts()) {
@@ -137,21 +137,21 @@ public final class LivenessCheck {
                 chain.name(),
                 tolerance.crashes(),
                 tolerance.conditions(),
-                chain.start().map(StatedClaim::name),
+                chain.start().map(GuidedClaim::name),
                 tolerance.text(),
                 warnings,
                 unchecked);
     }
 
     /** What is reported of a chain whose check has thrown. */
-    public static Liveness failed(GoodRounds chain, Throwable cause) {
+    public static Liveness failed(RoundChain chain, Throwable cause) {
         String text = "the good rounds of \"" + chain.name() + "\" are not checked, since the check failed: "
                 + cause.toString().lines().findFirst().orElse("");
         return new Liveness(
                 chain.name(),
                 Optional.empty(),
                 List.of(),
-                chain.start().map(StatedClaim::name),
+                chain.start().map(GuidedClaim::name),
                 text,
                 List.of(),
                 List.of());

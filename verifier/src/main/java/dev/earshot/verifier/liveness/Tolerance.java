@@ -5,9 +5,8 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.liveness.Demands.Condition;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,7 @@ record Tolerance(Optional<String> crashes, List<String> conditions, String text)
 
     private static final Optional<String> NONE = Optional.of("none");
 
-    static Tolerance of(TransitionSystem system, GoodRounds chain, Demands demands) {
+    static Tolerance of(RoundSystem system, RoundChain chain, Demands demands) {
         Tolerance bare = demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands);
         return new Tolerance(
                 bare.crashes,
@@ -102,7 +101,7 @@ record Tolerance(Optional<String> crashes, List<String> conditions, String text)
                 : text + (condition.isOfGoodRound() ? " in " : " in every ") + condition.round();
     }
 
-    private static List<String> provisos(TransitionSystem system, GoodRounds chain, Demands demands) {
+    private static List<String> provisos(RoundSystem system, RoundChain chain, Demands demands) {
         List<String> provisos = new ArrayList<>();
         if (demands.needsCoordinator() && demands.quorums().stream().noneMatch(Quorum::needsAll)) {
             provisos.add(", in a phase whose coordinator is live");
@@ -113,7 +112,7 @@ record Tolerance(Optional<String> crashes, List<String> conditions, String text)
         if (Demands.conditions(system, chain).stream().anyMatch(it -> mentions(it, Vocabulary.ALIVE))) {
             provisos.add(", if the live processes were heard in all earlier rounds");
         }
-        int phases = (chain.links().size() - 1) / Places.of(system).perPhase() + 1;
+        int phases = (chain.links().size() - 1) / system.places().perPhase() + 1;
         if (phases > PHASES) {
             provisos.add("; they take " + phases + " phases in a row");
         }

@@ -11,8 +11,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ public record Cell(Function function, List<Var> at, Term guard, Class<?> type) {
     }
 
     /** The cells of all fields, in order. */
-    public static List<Cell> ofState(TransitionSystem system) {
+    public static List<Cell> ofState(RoundSystem system) {
         return system.variables().stream()
                 .flatMap(variable -> of(variable.layout()).stream())
                 .toList();

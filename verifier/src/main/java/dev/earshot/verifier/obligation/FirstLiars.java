@@ -16,10 +16,10 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.scope.Premise;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,13 +36,13 @@ import org.jspecify.annotations.NullMarked;
 final class FirstLiars {
     private static final Function LIAR = Function.of("is-liar", List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final boolean isAssumed;
     /** The comparisons by which the assumptions name a liar, as in {@code position(q) < f}. */
     private final Set<Term> tests = new LinkedHashSet<>();
 
     /** @param conditions those of good rounds that the proof has besides the assumptions */
-    FirstLiars(Protocol<?> protocol, TransitionSystem system, List<StatedClaim> conditions) {
+    FirstLiars(Protocol<?> protocol, RoundSystem system, List<GuidedClaim> conditions) {
         this.system = system;
         Stream<Assumption<?>> ofGoodRounds = protocol.spec().terminations().stream()
                 .flatMap(phases -> phases.links().stream())
@@ -51,14 +51,14 @@ final class FirstLiars {
                 .filter(FirstLiars::isOfFirstLiars)
                 .map(Assumption::name)
                 .toList();
-        List<StatedClaim> assumed = Stream.concat(system.assumptions().stream(), conditions.stream())
+        List<GuidedClaim> assumed = Stream.concat(system.assumptions().stream(), conditions.stream())
                 .filter(assumption -> names.contains(assumption.name()))
                 .toList();
         this.isAssumed = !assumed.isEmpty();
         // a second such assumption, with another f, tells the processes between the two apart
         assumed.stream()
                 .limit(1)
-                .map(StatedClaim::at)
+                .map(GuidedClaim::at)
                 .flatMap(List::stream)
                 .forEach(at ->
                         Rewriting.visit(at.formula(), part -> positioned(part).ifPresent(process -> tests.add(part))));

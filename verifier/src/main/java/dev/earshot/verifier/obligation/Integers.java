@@ -11,8 +11,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,8 +41,8 @@ final class Integers {
     private final List<Range> ranges = new ArrayList<>();
     private final Map<Term, Long> largestConstants = new HashMap<>();
 
-    Integers(TransitionSystem system) {
-        this.roundsPerPhase = Places.of(system).perPhase();
+    Integers(RoundSystem system) {
+        this.roundsPerPhase = system.places().perPhase();
         addTypes(Cell.ofState(system));
         system.initial().input().ifPresent(input -> addTypes(Cell.of(input)));
         system.rounds().forEach(round -> addTypes(Cell.ofArrivals(round)));
@@ -98,16 +97,17 @@ final class Integers {
         return new Sequent(sequent.name(), hypotheses, sequent.goal());
     }
 
-    /** The sequents of an obligation, each with its ranges. */
-    Alternatives withRanges(Origin origin, Obligation.Kind kind, List<Sequent> sequents) {
-        List<Sequent> ranged =
-                sequents.stream().map(each -> withRanges(kind, each)).toList();
+    /** The obligation with the ranges in each of its sequents. */
+    ProofObligation withRanges(ProofObligation it) {
+        List<Sequent> ranged = it.alternatives().stream()
+                .map(each -> withRanges(it.kind(), each))
+                .toList();
         List<Labelled> added = ranges.stream()
                 .map(Range::premise)
                 .filter(range ->
                         ranged.stream().anyMatch(each -> each.hypotheses().contains(range)))
                 .toList();
-        return new Alternatives(origin, ranged, added);
+        return it.with(it.name(), ranged, added);
     }
 
     private long largestConstant(Term formula) {

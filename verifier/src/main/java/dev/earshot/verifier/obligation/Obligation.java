@@ -1,12 +1,16 @@
 package dev.earshot.verifier.obligation;
 
+import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Something to be proved for a claim.
+ * Something to be proved for a claim. One that is built from a copy of {@code alternatives()} no longer knows which code
+ * it is about.
  *
  * @param kind why it is to be proved
  * @param claim the name of the claim that it belongs to
@@ -49,23 +53,37 @@ public record Obligation(
 
     /** Whether every claim about all runs depends on it. */
     public boolean isFoundation() {
-        return switch (kind) {
-            case INITIAL, KEPT, DEFINED, IN_RANGE -> true;
-            case FOLLOWS, STEP, LINK, ENFORCED, POSSIBLE -> false;
-        };
+        return model().isFoundation();
     }
 
     /** Whether a proof of it is void if an invariant is false. */
     public boolean restsOnInvariants() {
-        return switch (kind) {
-            case KEPT, DEFINED, IN_RANGE, FOLLOWS, STEP, LINK -> true;
-            case INITIAL, ENFORCED, POSSIBLE -> false;
-        };
+        return model().restsOnInvariants();
     }
 
     /** Copies the lists. */
     public Obligation {
-        alternatives = alternatives instanceof Alternatives ? alternatives : List.copyOf(alternatives);
+        alternatives = Attachment.copyOf(alternatives);
         consistent = List.copyOf(consistent);
+    }
+
+    /**
+     * The obligation as the verifier works on it.
+     *
+     * @hidden
+     */
+    @Internal
+    public ProofObligation model() {
+        Optional<ProofObligation> made = Attachment.of(alternatives, ProofObligation.class);
+        return new ProofObligation(
+                kind,
+                claim,
+                name,
+                where,
+                round,
+                alternatives,
+                consistent,
+                made.map(ProofObligation::origin).orElse(Origin.STATEMENT),
+                made.map(ProofObligation::ranges).orElse(List.of()));
     }
 }

@@ -15,12 +15,11 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
@@ -58,16 +57,16 @@ public final class Obligations {
     /** The smallest groups for which an assumption may be possible, tried in order. */
     private static final int LARGEST_SMALLEST_GROUP = 4;
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Premises premises;
     private final Integers integers;
     private final Operations operations;
-    private final List<Obligation> obligations = new ArrayList<>();
+    private final List<ProofObligation> obligations = new ArrayList<>();
     private final Reuse reuse;
-    private final Map<Obligation, String> settled = new LinkedHashMap<>();
+    private final Map<ProofObligation, String> settled = new LinkedHashMap<>();
     private final Set<String> names = new HashSet<>();
 
-    private Obligations(TransitionSystem system) {
+    private Obligations(RoundSystem system) {
         this.system = system;
         this.premises = new Premises(system);
         this.reuse = new Reuse(system);
@@ -76,16 +75,16 @@ public final class Obligations {
     }
 
     /** All obligations that are to be proved, in the order in which reports show them. */
-    public static List<Obligation> of(TransitionSystem system) {
+    public static List<ProofObligation> of(RoundSystem system) {
         return List.copyOf(all(system).obligations);
     }
 
     /** The other obligations of a sequence, each with the part whose proof shows that no run breaks it. */
-    public static Map<Obligation, String> settled(TransitionSystem system) {
-        return Settled.of(system).isEmpty() ? Map.of() : all(system).settled;
+    public static Map<ProofObligation, String> settled(RoundSystem system) {
+        return system.settled().isEmpty() ? Map.of() : all(system).settled;
     }
 
-    private static Obligations all(TransitionSystem system) {
+    private static Obligations all(RoundSystem system) {
         Obligations made = new Obligations(system);
         made.given();
         made.assumptions();
@@ -98,29 +97,19 @@ public final class Obligations {
     }
 
     /** The obligations that the operations of the code and of the claims do not fail. */
-    public static List<Obligation> ofOperations(TransitionSystem system) {
+    public static List<ProofObligation> ofOperations(RoundSystem system) {
         Obligations made = new Obligations(system);
         made.operations.ofOthers();
         return List.copyOf(made.obligations);
     }
 
-    /**
-     * The ranges of integers that a proof of the obligation may use. They are not among its {@link Obligation#consistent}
-     * premises, since their constants blind the search for a group that satisfies these; but they may contradict them.
-     */
-    public static List<Labelled> ranges(Obligation obligation) {
-        return obligation.alternatives() instanceof Alternatives made ? made.ranges() : List.of();
-    }
-
     /** The obligation with other sequents, and the same origin. */
-    public static Obligation rewritten(Obligation it, UnaryOperator<Sequent> change) {
-        Alternatives changed = new Alternatives(
-                Origin.of(it), it.alternatives().stream().map(change).toList(), ranges(it));
-        return new Obligation(it.kind(), it.claim(), it.name(), it.where(), it.round(), changed, it.consistent());
+    public static ProofObligation rewritten(ProofObligation it, UnaryOperator<Sequent> change) {
+        return it.with(it.name(), it.alternatives().stream().map(change).toList(), it.ranges());
     }
 
     private int next(int round) {
-        return Places.of(system).place(round + 1);
+        return system.places().place(round + 1);
     }
 
     private String roundName(int round) {
@@ -135,24 +124,17 @@ public final class Obligations {
             int round,
             List<Sequent> alternatives,
             List<Labelled> consistent) {
-        add(new Obligation(
-                kind,
-                claim,
-                name,
-                where,
-                round,
-                integers.withRanges(Origin.STATEMENT, kind, alternatives),
-                consistent));
+        add(integers.withRanges(new ProofObligation(
+                kind, claim, name, where, round, alternatives, consistent, Origin.STATEMENT, List.of())));
     }
 
-    private void add(Obligation it) {
+    private void add(ProofObligation it) {
         add(it, reuse.ofClaim(it));
     }
 
-    private void add(Obligation it, Optional<String> part) {
+    private void add(ProofObligation it, Optional<String> part) {
         String unique = FoundNames.unused(it.name(), names);
-        obligations.add(new Obligation(
-                it.kind(), it.claim(), unique, it.where(), it.round(), it.alternatives(), it.consistent()));
+        obligations.add(it.with(unique, it.alternatives(), it.ranges()));
         part.ifPresent(this::settleLast);
     }
 
@@ -180,7 +162,7 @@ public final class Obligations {
      * @param goal the claim's formula, with its witnesses
      */
     private void addGuided(
-            Kind kind, String claim, String name, StatedClaim stated, int round, List<Labelled> given, Term goal) {
+            Kind kind, String claim, String name, GuidedClaim stated, int round, List<Labelled> given, Term goal) {
         List<Labelled> usable = new ArrayList<>(given);
         if (kind != Kind.FOLLOWS) {
             usable.addAll(premises.lemmasFor(stated, round));
@@ -197,7 +179,7 @@ public final class Obligations {
     private void given() {
         List<Labelled> start = premises.constants();
         start.add(premises.initialState());
-        for (StatedClaim given : premises.stated()) {
+        for (GuidedClaim given : premises.stated()) {
             StatedClaim.At at = given.at().get(0);
             operations.ofGiven(given, start);
             start.add(new Labelled(given.name(), at.formula()));
@@ -210,22 +192,22 @@ public final class Obligations {
     private void assumptions() {
         for (int round = 0; round < system.rounds().size(); round++) {
             int here = round;
-            List<StatedClaim> stated = system.assumptions().stream()
+            List<GuidedClaim> stated = system.assumptions().stream()
                     .filter(assumption -> assumption.at(here).isPresent())
                     .toList();
             if (!stated.isEmpty()) {
-                String names = stated.stream().map(StatedClaim::name).collect(Collectors.joining(", "));
+                String names = stated.stream().map(GuidedClaim::name).collect(Collectors.joining(", "));
                 String name = "possible in " + roundName(round) + ": " + names;
                 possible(stated.get(0).name(), name, stated, round, premises.at(round));
             }
-            for (StatedClaim assumption : stated) {
+            for (GuidedClaim assumption : stated) {
                 enforced(assumption, round);
             }
         }
     }
 
-    private void enforced(StatedClaim assumption, int round) {
-        system.enforced().filter(it -> it.implies(assumption)).ifPresent(enforced -> {
+    private void enforced(GuidedClaim assumption, int round) {
+        system.enforced().filter(it -> it.implies(assumption.view())).ifPresent(enforced -> {
             List<Labelled> given = premises.at(round);
             given.addAll(premises.unenforceable(round));
             given.add(new Labelled(enforced.name(), enforced.formula(round)));
@@ -259,14 +241,14 @@ public final class Obligations {
      * The conditions on heard-of sets are satisfiable together. The witnesses tried are the author's, then simple sets.
      * They have no altered messages, and are tried for all n and for all large enough n.
      */
-    private void possible(String claim, String name, List<StatedClaim> stated, int round, List<Labelled> given) {
+    private void possible(String claim, String name, List<GuidedClaim> stated, int round, List<Labelled> given) {
         Term condition = Terms.and(stated.stream()
                 .flatMap(it -> it.at(round).stream())
                 .map(StatedClaim.At::formula)
                 .toList());
         List<Sequent> alternatives = new ArrayList<>();
         Map<String, BinaryOperator<Term>> tried = new LinkedHashMap<>();
-        for (StatedClaim each : stated) {
+        for (GuidedClaim each : stated) {
             for (Guidance.Witness sets : each.guidance().heardOf(round)) {
                 String label = GIVEN_SETS + sets.where();
                 tried.put(tried.containsKey(label) ? label + " (" + tried.size() + ")" : label, sets::of);
@@ -334,7 +316,7 @@ public final class Obligations {
                         (receiver, sender) -> Terms.not(Rewriting.substitute(unheard, Map.of(p, receiver, q, sender))));
     }
 
-    private void lemma(StatedClaim lemma) {
+    private void lemma(GuidedClaim lemma) {
         for (StatedClaim.At at : lemma.at()) {
             String name = "lemma for " + roundName(at.round()) + ": " + lemma.name();
             addGuided(
@@ -348,7 +330,7 @@ public final class Obligations {
         }
     }
 
-    private void invariant(StatedClaim invariant) {
+    private void invariant(GuidedClaim invariant) {
         String claim = invariant.name();
         invariant.at(0).ifPresent(at -> {
             List<Labelled> given = premises.constants();
@@ -371,7 +353,7 @@ public final class Obligations {
         }
     }
 
-    private void claim(StatedClaim claim) {
+    private void claim(GuidedClaim claim) {
         for (StatedClaim.At at : claim.isLemma() ? List.<StatedClaim.At>of() : claim.at()) {
             int round = at.round();
             String name = roundName(round) + ": " + claim.name();
@@ -399,11 +381,11 @@ public final class Obligations {
         }
     }
 
-    private void termination(GoodRounds chain) {
-        Optional<StatedClaim> reached = chain.start();
+    private void termination(RoundChain chain) {
+        Optional<GuidedClaim> reached = chain.start();
         for (int i = 0; i < chain.links().size(); i++) {
-            int round = Places.of(system).inPhases(i);
-            GoodRounds.Link link = chain.links().get(i);
+            int round = system.places().inPhases(i);
+            RoundChain.Link link = chain.links().get(i);
             List<Labelled> from = new ArrayList<>();
             reached.flatMap(claim -> claim.at(round).map(at -> new Labelled(claim.name(), at.formula())))
                     .ifPresent(from::add);
@@ -412,13 +394,13 @@ public final class Obligations {
 
             List<Labelled> given = premises.stepping(round);
             given.addAll(from);
-            for (StatedClaim condition : link.conditions()) {
+            for (GuidedClaim condition : link.conditions()) {
                 condition.at(round).ifPresent(at -> {
                     given.add(new Labelled(condition.name(), at.formula()));
                     given.addAll(Arrivals.unaltered(premises.relation(round), at.formula()));
                 });
             }
-            StatedClaim then = link.reached();
+            GuidedClaim then = link.reached();
             Term goal = system.after(
                     round,
                     Terms.implies(
@@ -430,15 +412,15 @@ public final class Obligations {
         }
     }
 
-    private void condition(GoodRounds chain, GoodRounds.Link link, int round, String step, List<Labelled> from) {
+    private void condition(RoundChain chain, RoundChain.Link link, int round, String step, List<Labelled> from) {
         if (link.conditions().isEmpty()) {
             return;
         }
-        List<StatedClaim> stated = new ArrayList<>(link.conditions());
+        List<GuidedClaim> stated = new ArrayList<>(link.conditions());
         stated.addAll(system.assumptions());
         List<Labelled> given = premises.at(round);
         given.addAll(from);
-        String names = link.conditions().stream().map(StatedClaim::name).collect(Collectors.joining(", "));
+        String names = link.conditions().stream().map(GuidedClaim::name).collect(Collectors.joining(", "));
         possible(chain.name(), step + "possible: " + names, stated, round, given);
     }
 }

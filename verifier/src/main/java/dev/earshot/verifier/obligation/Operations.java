@@ -11,11 +11,12 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.obligation.Origin.Stage;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tautology;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,10 +31,10 @@ import org.jspecify.annotations.NullMarked;
 final class Operations {
     private static final int TRIES = 64;
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Premises premises;
     private final Integers integers;
-    private final BiConsumer<Obligation, Optional<String>> out;
+    private final BiConsumer<ProofObligation, Optional<String>> out;
     private final Reuse reuse;
     /** The part that has proved the claim whose operations are being added, if any. */
     private Optional<String> proving = Optional.empty();
@@ -41,10 +42,10 @@ final class Operations {
     private final Map<Term, Stage> stages = new HashMap<>();
 
     Operations(
-            TransitionSystem system,
+            RoundSystem system,
             Premises premises,
             Integers integers,
-            BiConsumer<Obligation, Optional<String>> out) {
+            BiConsumer<ProofObligation, Optional<String>> out) {
         this.system = system;
         this.premises = premises;
         this.integers = integers;
@@ -53,7 +54,7 @@ final class Operations {
     }
 
     /** Those of a {@code given}, from what is known when it is evaluated. */
-    void ofGiven(StatedClaim given, List<Labelled> known) {
+    void ofGiven(GuidedClaim given, List<Labelled> known) {
         ofReading(Origin.GIVEN, given, given.at().get(0), known);
     }
 
@@ -65,7 +66,7 @@ final class Operations {
                 .filter(relation -> !relation.isOutputRead())
                 .findFirst()
                 .ifPresent(relation -> unread(Origin.OUTPUT, relation));
-        for (StatedClaim claim : system.claims()) {
+        for (GuidedClaim claim : system.claims()) {
             proving = reuse.ofCode(claim);
             ofClaim(claim);
         }
@@ -124,7 +125,7 @@ final class Operations {
         }
     }
 
-    private void ofClaim(StatedClaim claim) {
+    private void ofClaim(GuidedClaim claim) {
         if (claim.kind() != StatedClaim.Kind.STEP) {
             inEveryState(Origin.STATE_CLAIM, claim);
             return;
@@ -142,11 +143,11 @@ final class Operations {
     }
 
     /** The claim of a good round is evaluated only at its end, where its formula is proved. */
-    private void ofTermination(GoodRounds chain) {
+    private void ofTermination(RoundChain chain) {
         proving = reuse.ofLink(chain, 0);
         chain.start().ifPresent(claim -> inEveryState(Origin.START, claim));
         for (int i = 0; i < chain.links().size(); i++) {
-            GoodRounds.Link link = chain.links().get(i);
+            RoundChain.Link link = chain.links().get(i);
             proving = reuse.ofLink(chain, i);
             link.conditions().forEach(condition -> inEveryState(Origin.CONDITION, condition));
             for (StatedClaim.At at : link.reached().at()) {
@@ -160,33 +161,35 @@ final class Operations {
     /** Constraints are evaluated in order, each where those before it hold. */
     private void ofConstraints() {
         List<Labelled> known = premises.processes();
-        List<StatedClaim> constraints = new ArrayList<>(system.constraints());
+        List<GuidedClaim> constraints = new ArrayList<>(system.constraints());
         constraints.removeAll(premises.stated());
-        for (StatedClaim constraint : constraints) {
+        for (GuidedClaim constraint : constraints) {
             StatedClaim.At at = constraint.at().get(0);
             ofReading(Origin.CONSTRAINT, constraint, at, known);
             known.add(new Labelled(constraint.name(), at.formula()));
         }
     }
 
-    private void inEveryState(Origin origin, StatedClaim claim) {
+    private void inEveryState(Origin origin, GuidedClaim claim) {
         claim.at().forEach(at -> ofReading(origin, claim, at, premises.at(at.round())));
     }
 
-    private void ofReading(Origin origin, StatedClaim claim, StatedClaim.At at, List<Labelled> known) {
+    private void ofReading(Origin origin, GuidedClaim claim, StatedClaim.At at, List<Labelled> known) {
         at.defined().forEach(each -> add(origin, claim.name(), each, at.round(), known));
     }
 
     /** The obligation that unreadable code does not throw. */
     private void unread(Origin origin, RoundRelation relation) {
         out.accept(
-                new Obligation(
+                new ProofObligation(
                         Kind.DEFINED,
                         Obligations.DEFINEDNESS,
                         origin.code(relation.name()) + " is defined",
                         relation.where(),
                         relation.index(),
-                        new Alternatives(origin, List.of(), List.of()),
+                        List.of(),
+                        List.of(),
+                        origin,
                         List.of()),
                 Optional.empty());
     }
@@ -203,9 +206,18 @@ final class Operations {
                 ? premises.sequent(name, known, each.what(), goal)
                 : new Sequent(name, known, new Labelled(each.what(), goal));
         requireInOrder(origin.stage(), sequent);
-        Alternatives ranged = integers.withRanges(origin, kind, List.of(sequent));
+
         out.accept(
-                new Obligation(kind, Obligations.DEFINEDNESS, name, each.where(), round, ranged, sequent.hypotheses()),
+                integers.withRanges(new ProofObligation(
+                        kind,
+                        Obligations.DEFINEDNESS,
+                        name,
+                        each.where(),
+                        round,
+                        List.of(sequent),
+                        sequent.hypotheses(),
+                        origin,
+                        List.of())),
                 // what the logic can express, such as the length of an array, may differ in the part's own reading
                 each.kind() == Definedness.Kind.MODELLED
                         ? Optional.empty()

@@ -61,11 +61,6 @@ public enum Origin {
         this.stage = stage;
     }
 
-    /** The origin of an obligation; {@link #STATEMENT} if {@link Obligations} did not make its alternatives. */
-    public static Origin of(Obligation obligation) {
-        return obligation.alternatives() instanceof Alternatives made ? made.origin() : STATEMENT;
-    }
-
     /** The origin of one of the conditions of a round. */
     public static Origin of(RoundRelation round, Definedness operation) {
         return round.isOfOutput(operation) ? OUTPUT : round.isBeforeHearing(operation) ? SEND : UPDATE;

@@ -9,11 +9,11 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.MailboxAxioms;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  */
 @Internal
 public final class Premises {
-    private final TransitionSystem system;
+    private final RoundSystem system;
 
     // Made once, since their variables are fresh: obligations share searches only if their premises are equal.
     private final Term numbered = Vocabulary.numbered();
@@ -41,7 +41,7 @@ public final class Premises {
     private final Map<Function, Boolean> spoken = new ConcurrentHashMap<>();
 
     /** The premises of an algorithm. */
-    public Premises(TransitionSystem system) {
+    public Premises(RoundSystem system) {
         this.system = system;
     }
 
@@ -69,12 +69,12 @@ public final class Premises {
     }
 
     /** Its operations count too: the formula of {@code x + 1 > x} has no x. */
-    private static boolean isOfStart(StatedClaim constraint) {
+    private static boolean isOfStart(GuidedClaim constraint) {
         return constraint.at().get(0).terms().anyMatch(Premises::speaksOfStart);
     }
 
     /** What is given of the initial state, as it was stated. */
-    List<StatedClaim> stated() {
+    List<GuidedClaim> stated() {
         return system.constraints().stream().filter(Premises::isOfStart).toList();
     }
 
@@ -96,10 +96,10 @@ public final class Premises {
     /** What is true at the start of a round: the constants and every invariant stated there. */
     public List<Labelled> at(int round) {
         List<Labelled> premises = constants();
-        if (round < Places.of(system).opening()) {
+        if (round < system.places().opening()) {
             premises.add(new Labelled("the opening is in phase 0", Terms.le(Vocabulary.phase(), Terms.integer(0))));
         }
-        for (StatedClaim invariant : invariants()) {
+        for (GuidedClaim invariant : invariants()) {
             invariant.at(round).ifPresent(at -> premises.add(new Labelled(invariant.name(), at.formula())));
         }
         return premises;
@@ -120,8 +120,8 @@ public final class Premises {
      */
     public List<Labelled> unenforceable(int round) {
         List<Labelled> premises = new ArrayList<>();
-        for (StatedClaim assumption : system.assumptions()) {
-            if (system.enforced().filter(it -> it.implies(assumption)).isEmpty()) {
+        for (GuidedClaim assumption : system.assumptions()) {
+            if (system.enforced().filter(it -> it.implies(assumption.view())).isEmpty()) {
                 assumption.at(round).ifPresent(at -> premises.add(new Labelled(assumption.name(), at.formula())));
             }
         }
@@ -135,7 +135,7 @@ public final class Premises {
     /** What is known of a round besides the state at its start: the assumptions, and what mailbox operations give. */
     public List<Labelled> environment(int round) {
         List<Labelled> premises = new ArrayList<>();
-        for (StatedClaim assumption : system.assumptions()) {
+        for (GuidedClaim assumption : system.assumptions()) {
             assumption.at(round).ifPresent(at -> premises.add(new Labelled(assumption.name(), at.formula())));
         }
         premises.addAll(operators(round));
@@ -189,9 +189,9 @@ public final class Premises {
     }
 
     /** The reading of an invariant at the end of a round, if it is stated there. */
-    public Optional<Labelled> atEnd(StatedClaim invariant, int round) {
+    public Optional<Labelled> atEnd(GuidedClaim invariant, int round) {
         return invariant
-                .at(Places.of(system).place(round + 1))
+                .at(system.places().place(round + 1))
                 .map(at -> new Labelled(invariant.name() + ", after", system.after(round, at.formula())));
     }
 
@@ -238,19 +238,19 @@ public final class Premises {
     }
 
     /** The invariants, those about null references first. */
-    List<StatedClaim> invariants() {
-        List<StatedClaim> invariants = new ArrayList<>(system.presence());
-        system.claims().stream().filter(StatedClaim::isInvariant).forEach(invariants::add);
+    List<GuidedClaim> invariants() {
+        List<GuidedClaim> invariants = new ArrayList<>(system.presence());
+        system.claims().stream().filter(GuidedClaim::isInvariant).forEach(invariants::add);
         return invariants;
     }
 
     /** The lemmas, in the order stated. */
-    List<StatedClaim> lemmas() {
-        return system.claims().stream().filter(StatedClaim::isLemma).toList();
+    List<GuidedClaim> lemmas() {
+        return system.claims().stream().filter(GuidedClaim::isLemma).toList();
     }
 
     /** The lemmas about a round that the proof of a claim may use: all, or for a lemma those stated before it. */
-    public List<Labelled> lemmasFor(StatedClaim claim, int round) {
+    public List<Labelled> lemmasFor(GuidedClaim claim, int round) {
         return lemmas().stream()
                 .takeWhile(lemma -> !(claim.isLemma() && lemma.name().equals(claim.name())))
                 .flatMap(lemma -> lemma.at(round).map(at -> new Labelled(lemma.name(), at.formula())).stream())
@@ -258,9 +258,9 @@ public final class Premises {
     }
 
     /** Whether a premise is an invariant or a lemma that the author leaves out of the proof of the claim. */
-    Predicate<Labelled> leftOutBy(StatedClaim claim, int round) {
+    Predicate<Labelled> leftOutBy(GuidedClaim claim, int round) {
         Set<Labelled> out = new HashSet<>();
-        for (StatedClaim other : system.claims()) {
+        for (GuidedClaim other : system.claims()) {
             if ((other.isInvariant() || other.isLemma())
                     && !claim.guidance().uses(other.name())
                     && !other.equals(claim)) {

@@ -5,10 +5,10 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Settled;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,12 +17,12 @@ import org.jspecify.annotations.NullMarked;
 /** Says which obligations of a sequence follow from the proof of a part, and what the others may assume of it. */
 @NullMarked
 final class Reuse {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final List<Settled> parts;
 
-    Reuse(TransitionSystem system) {
+    Reuse(RoundSystem system) {
         this.system = system;
-        this.parts = Settled.of(system);
+        this.parts = system.settled();
     }
 
     private Optional<String> part(Predicate<Settled> shows) {
@@ -30,7 +30,7 @@ final class Reuse {
     }
 
     /** The part that has shown an invariant or a lemma. */
-    Optional<String> ofClaim(Obligation it) {
+    Optional<String> ofClaim(ProofObligation it) {
         boolean isInduction = it.kind() == Obligation.Kind.INITIAL
                 || it.kind() == Obligation.Kind.KEPT
                 || it.kind() == Obligation.Kind.STEP;
@@ -39,13 +39,13 @@ final class Reuse {
     }
 
     /** The part that has shown where a good round leads. */
-    Optional<String> ofLink(GoodRounds chain, int link) {
+    Optional<String> ofLink(RoundChain chain, int link) {
         return part(part -> part.terminations().contains(chain)
                 || (part.goals().containsKey(chain) && link < chain.links().size() - 1));
     }
 
     /** What a part has shown of the end of a good round. */
-    Term reached(GoodRounds chain, int link) {
+    Term reached(RoundChain chain, int link) {
         return link < chain.links().size() - 1
                 ? Literal.TRUE
                 : Terms.and(parts.stream()
@@ -56,11 +56,11 @@ final class Reuse {
     /** The part that has shown that an operation of its rounds does not fail. The constructor is that of the sequence. */
     Optional<String> ofCode(Origin origin, int round, Definedness operation) {
         return part(part -> (origin == Origin.SEND || origin == Origin.UPDATE || origin == Origin.ENOUGH)
-                && part.executes(round, operation));
+                && system.sequencing().executes(part, round, operation));
     }
 
     /** The part that has shown that the code of a claim does not fail. */
-    Optional<String> ofCode(StatedClaim claim) {
+    Optional<String> ofCode(GuidedClaim claim) {
         return part(part -> part.claims().contains(claim.name()));
     }
 

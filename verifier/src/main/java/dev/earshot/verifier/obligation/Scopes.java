@@ -10,9 +10,9 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.scope.Premise;
 import dev.earshot.verifier.scope.Premise.Kind;
 import dev.earshot.verifier.scope.VerdictScope;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -35,7 +35,7 @@ public final class Scopes {
     private static final Sort STRINGS = new Sort.Values(String.class.getSimpleName());
 
     private final Protocol<?> protocol;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Premises premises;
     private final List<Sequent> foundation;
 
@@ -44,12 +44,12 @@ public final class Scopes {
      *
      * @param obligations all of the system
      */
-    public Scopes(Protocol<?> protocol, TransitionSystem system, List<Obligation> obligations) {
+    public Scopes(Protocol<?> protocol, RoundSystem system, List<ProofObligation> obligations) {
         this.protocol = protocol;
         this.system = system;
         this.premises = new Premises(system);
         this.foundation = obligations.stream()
-                .filter(Obligation::isFoundation)
+                .filter(ProofObligation::isFoundation)
                 .flatMap(obligation -> obligation.alternatives().stream())
                 .toList();
     }
@@ -68,14 +68,14 @@ public final class Scopes {
      *
      * @param own the sequents of its own obligations
      */
-    public VerdictScope ofTermination(GoodRounds chain, List<Sequent> own) {
+    public VerdictScope ofTermination(RoundChain chain, List<Sequent> own) {
         Set<Labelled> had = hypotheses(own);
         List<Premise> stated = new ArrayList<>(named(Kind.ASSUMPTION, system.assumptions()));
-        List<StatedClaim> conditions = new ArrayList<>();
-        for (GoodRounds.Link link : chain.links()) {
-            List<StatedClaim> used = among(had, link.conditions());
+        List<GuidedClaim> conditions = new ArrayList<>();
+        for (RoundChain.Link link : chain.links()) {
+            List<GuidedClaim> used = among(had, link.conditions());
             conditions.addAll(used);
-            String names = used.stream().map(StatedClaim::name).collect(Collectors.joining(" and "));
+            String names = used.stream().map(GuidedClaim::name).collect(Collectors.joining(" and "));
             stated.add(new Premise(Kind.GOOD_ROUND, names.isEmpty() ? "any" : names));
         }
         stated.addAll(named(Kind.START, among(had, chain.start().stream().toList())));
@@ -109,7 +109,7 @@ public final class Scopes {
         return !among(hypotheses(sequents), premises.invariants()).isEmpty();
     }
 
-    private VerdictScope proof(List<Premise> stated, List<StatedClaim> conditions, List<Sequent> own) {
+    private VerdictScope proof(List<Premise> stated, List<GuidedClaim> conditions, List<Sequent> own) {
         List<Premise> all = new ArrayList<>(everywhere());
         all.addAll(stated);
         if (system.rounds().stream()
@@ -126,9 +126,9 @@ public final class Scopes {
 
     /** What restricts groups and initial states, and so every obligation. */
     private List<Premise> everywhere() {
-        List<StatedClaim> given = premises.stated();
+        List<GuidedClaim> given = premises.stated();
         List<Premise> all = new ArrayList<>();
-        for (StatedClaim each : system.constraints()) {
+        for (GuidedClaim each : system.constraints()) {
             all.add(new Premise(given.contains(each) ? Kind.GIVEN : Kind.CONSTRAINT, each.name()));
         }
         if (system.parameters().isEmpty()) {
@@ -176,14 +176,14 @@ public final class Scopes {
     }
 
     /** Those of which some reading is a hypothesis. */
-    private static List<StatedClaim> among(Set<Labelled> hypotheses, List<StatedClaim> claims) {
+    private static List<GuidedClaim> among(Set<Labelled> hypotheses, List<GuidedClaim> claims) {
         return claims.stream()
                 .filter(claim -> claim.at().stream()
                         .anyMatch(at -> hypotheses.contains(new Labelled(claim.name(), at.formula()))))
                 .toList();
     }
 
-    private static List<Premise> named(Kind kind, List<StatedClaim> claims) {
+    private static List<Premise> named(Kind kind, List<GuidedClaim> claims) {
         return claims.stream().map(claim -> new Premise(kind, claim.name())).toList();
     }
 }

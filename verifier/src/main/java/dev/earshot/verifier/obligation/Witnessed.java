@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance.Witness;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class Witnessed {
      * An equivalent of the reading in which each outermost existential has its witnesses as further disjuncts. So a
      * counterexample to it breaks the claim, and a witness need be right only in some states.
      */
-    public static Term goal(StatedClaim claim, StatedClaim.At at) {
+    public static Term goal(GuidedClaim claim, StatedClaim.At at) {
         List<Witness> here = claim.guidance().witnesses(at.round());
         return here.isEmpty() ? at.formula() : new Placing(here, Terms::or).in(at.formula(), true, null);
     }

@@ -14,11 +14,13 @@ import dev.earshot.verifier.counterexample.SmallNumbers;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +49,7 @@ final class Advice {
      * @param outcomes what the prover last answered, for the obligations that are not proved
      */
     <P extends RoundProcess<?, ?>> Advice(
-            List<ClaimReport> claims, Context<P> context, Map<Obligation, Outcome> outcomes) {
+            List<ClaimReport> claims, Context<P> context, Map<ProofObligation, Outcome> outcomes) {
         Protocol<P> protocol = context.protocol;
         Session session = context.session;
         Options options = context.options;
@@ -67,7 +69,7 @@ final class Advice {
                         protocol, Instances.of(protocol)::among, session, context.prover, invalid, Suggestions.EFFORT));
         this.asking = once(() -> new Asking(
                 new Adviser(protocol, session, options.proving(), invalid, inference),
-                session.system(),
+                session.model(),
                 context.obligations,
                 outcomes,
                 failing(claims),
@@ -127,7 +129,7 @@ final class Advice {
     }
 
     /** The names of the obligations that have a counterexample, executed or not. */
-    private static Set<String> invalid(List<ClaimReport> claims, Map<Obligation, Outcome> outcomes) {
+    private static Set<String> invalid(List<ClaimReport> claims, Map<ProofObligation, Outcome> outcomes) {
         Set<String> names = new HashSet<>();
         claims.stream()
                 .flatMap(claim -> claim.obligations().stream())
@@ -155,9 +157,9 @@ final class Advice {
     /** Puts to the adviser the question that fits each verdict. */
     private record Asking(
             Adviser adviser,
-            TransitionSystem system,
-            List<Obligation> obligations,
-            Map<Obligation, Outcome> outcomes,
+            RoundSystem system,
+            List<ProofObligation> obligations,
+            Map<ProofObligation, Outcome> outcomes,
             Optional<String> failing,
             Options options) {
         ClaimReport advised(ClaimReport claim) {
@@ -194,7 +196,7 @@ final class Advice {
                     : own.equals(ofClaim);
         }
 
-        private Optional<Obligation> obligation(ObligationReport report) {
+        private Optional<ProofObligation> obligation(ObligationReport report) {
             return obligations.stream()
                     .filter(each -> each.name().equals(report.name()))
                     .findFirst();
@@ -208,7 +210,7 @@ final class Advice {
                     : report.verdict();
         }
 
-        private Optional<Finding> finding(Obligation obligation, ClaimReport claim) {
+        private Optional<Finding> finding(ProofObligation obligation, ClaimReport claim) {
             Verdict verdict = claim.verdict();
             Optional<Structure> model = Optional.empty();
             if (obligation.kind() != Obligation.Kind.POSSIBLE) {
@@ -228,7 +230,7 @@ final class Advice {
             Verdict.Unknown unknown = (Verdict.Unknown) verdict;
             OptionalInt held =
                     unknown.held().stream().mapToInt(Verdict.Held::to).findFirst();
-            List<Obligation> siblings = claim.obligations().stream()
+            List<ProofObligation> siblings = claim.obligations().stream()
                     .filter(each -> isOpen(each.verdict()))
                     .flatMap(each -> obligation(each).stream())
                     .toList();
@@ -237,7 +239,7 @@ final class Advice {
         }
 
         /** The state that a run was to reach for the claim. */
-        private Optional<StatedClaim> wanted(ClaimReport claim) {
+        private Optional<GuidedClaim> wanted(ClaimReport claim) {
             return Stream.concat(
                             system.claims().stream()
                                     .filter(each -> each.kind() == StatedClaim.Kind.REACHABLE

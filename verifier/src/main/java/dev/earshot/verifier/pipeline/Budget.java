@@ -1,6 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Outcome;
@@ -17,16 +17,16 @@ import java.util.concurrent.Future;
  */
 final class Budget {
 
-    private final List<Future<Map<Obligation, Decision>>> earlier;
+    private final List<Future<Map<ProofObligation, Decision>>> earlier;
     private int requests;
 
     /** What these tasks leave. They must have begun before it is asked. */
-    Budget(List<Future<Map<Obligation, Decision>>> earlier) {
+    Budget(List<Future<Map<ProofObligation, Decision>>> earlier) {
         this.earlier = List.copyOf(earlier);
     }
 
     /** Whether the obligation may have long attempts. Waits for the earlier claims. */
-    boolean grants(Obligation obligation) {
+    boolean grants(ProofObligation obligation) {
         requests++;
         return !obligation.restsOnInvariants()
                 || earlier.stream()

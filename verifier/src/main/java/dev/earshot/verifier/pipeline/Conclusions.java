@@ -14,12 +14,14 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.Scopes;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.scope.VerdictScope;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,10 +59,10 @@ final class Conclusions {
 
     private static final Pattern LETTER = Pattern.compile("[a-z-]+\\((f|alpha)\\)");
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Scopes scopes;
     private final String className;
-    private final Map<Obligation, Decision> decided;
+    private final Map<ProofObligation, Decision> decided;
     private final Map<String, Trace> executions;
     private final Set<String> unreached;
     private final Culprits culprits;
@@ -74,9 +76,9 @@ final class Conclusions {
      * @param culprits which tell the part of a claim that is false
      */
     Conclusions(
-            TransitionSystem system,
+            RoundSystem system,
             Protocol<?> protocol,
-            Map<Obligation, Decision> decided,
+            Map<ProofObligation, Decision> decided,
             Map<String, Trace> executions,
             Set<String> unreached,
             boolean isSearchedFully,
@@ -106,8 +108,8 @@ final class Conclusions {
     }
 
     /** The obligations that have to be proved for a claim: its own, and those of others that it rests on. */
-    private record Support(List<Obligation> own, List<Obligation> shared) {
-        Stream<Obligation> all() {
+    private record Support(List<ProofObligation> own, List<ProofObligation> shared) {
+        Stream<ProofObligation> all() {
             return Stream.concat(own.stream(), shared.stream());
         }
     }
@@ -117,7 +119,7 @@ final class Conclusions {
      * and that the assumptions can be met. An assumption needs these only if it is shown from invariants.
      */
     private Support support(String name, Kind kind) {
-        List<Obligation> own = decided.keySet().stream()
+        List<ProofObligation> own = decided.keySet().stream()
                 .filter(each -> each.claim().equals(name))
                 .toList();
         boolean standsAlone = switch (kind) {
@@ -146,33 +148,33 @@ final class Conclusions {
     }
 
     /** The claims of those obligations that are known to be false, or for which all was tried. */
-    private List<String> unproved(List<Obligation> obligations) {
+    private List<String> unproved(List<ProofObligation> obligations) {
         return obligations.stream()
                 .filter(obligation -> isFailed(obligation) || isBroken(obligation))
-                .map(Obligation::claim)
+                .map(ProofObligation::claim)
                 .distinct()
                 .toList();
     }
 
     /** Whether it is known to be false, or all was tried to prove it. */
-    private boolean isFailed(Obligation obligation) {
+    private boolean isFailed(ProofObligation obligation) {
         Decision decision = decision(obligation);
         return !decision.isProved() && !decision.isPassedOver();
     }
 
     /** Whether a run breaks what is proved from invariants that are false, as well as what is not proved. */
-    private boolean isBroken(Obligation obligation) {
+    private boolean isBroken(ProofObligation obligation) {
         return obligation.isFoundation() && executions.containsKey(obligation.claim());
     }
 
     /** The verdict for a proved claim, with the constraints. */
-    static Verdict.Proved proved(TransitionSystem system) {
+    static Verdict.Proved proved(RoundSystem system) {
         return new Verdict.Proved(
-                system.constraints().stream().map(StatedClaim::name).toList());
+                system.constraints().stream().map(GuidedClaim::name).toList());
     }
 
     /** What the constraints are, a line for each. */
-    static List<String> constraints(TransitionSystem system) {
+    static List<String> constraints(RoundSystem system) {
         return system.constraints().stream()
                 .map(constraint -> "the constraint \"" + constraint.name() + "\" is "
                         + constraint.at().get(0).formula() + " (" + constraint.where() + "); of other "
@@ -184,9 +186,9 @@ final class Conclusions {
      * The formulas of the assumptions whose names, such as {@code all-but(f)}, have a letter for a number that the
      * specification calls otherwise. The names themselves are fixed: programs and stored files have them.
      */
-    static List<String> renamed(TransitionSystem system) {
+    static List<String> renamed(RoundSystem system) {
         List<String> notes = new ArrayList<>();
-        for (StatedClaim assumption : system.assumptions()) {
+        for (GuidedClaim assumption : system.assumptions()) {
             Matcher letter = LETTER.matcher(assumption.name());
             if (letter.matches() && !assumption.at().isEmpty()) {
                 Term formula = assumption.at().get(0).formula();
@@ -203,7 +205,7 @@ final class Conclusions {
         return notes;
     }
 
-    private static boolean isOfStart(StatedClaim constraint) {
+    private static boolean isOfStart(GuidedClaim constraint) {
         return Rewriting.functions(constraint.at().get(0).formula()).stream()
                 .anyMatch(function -> function.role() == Role.INITIAL);
     }
@@ -228,14 +230,14 @@ final class Conclusions {
             claims.add(report(Obligations.DEFINEDNESS, Kind.DEFINEDNESS, where, scopes.ofRuns(List.of())));
         }
         system.claims().forEach(claim -> claims.add(report(claim, claim.isLemma() ? Kind.LEMMA : kind(claim.kind()))));
-        for (GoodRounds chain : system.terminations()) {
+        for (RoundChain chain : system.terminations()) {
             VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
             claims.add(report(chain.name(), Kind.TERMINATION, Internals.place(className, chain.where()), scope));
         }
         return claims;
     }
 
-    private ClaimReport report(StatedClaim claim, Kind kind) {
+    private ClaimReport report(GuidedClaim claim, Kind kind) {
         List<Sequent> own = sequents(claim.name());
         VerdictScope scope = kind == Kind.ASSUMPTION ? scopes.ofAssumption(own) : scopes.ofRuns(own);
         return report(claim.name(), kind, Internals.place(className, claim.where()), scope);
@@ -346,7 +348,7 @@ final class Conclusions {
         if (support.all().noneMatch(it -> it.kind() == Obligation.Kind.INITIAL && isFailed(it) && !hasProof(it))) {
             return support;
         }
-        Predicate<Obligation> stays =
+        Predicate<ProofObligation> stays =
                 it -> !(hasProof(it) && decision(it).report().verdict() instanceof Verdict.Vacuous);
         return new Support(
                 support.own().stream().filter(stays).toList(),
@@ -354,7 +356,7 @@ final class Conclusions {
     }
 
     /** Whether it is valid, even if its premises are not known to be satisfiable. */
-    private boolean hasProof(Obligation obligation) {
+    private boolean hasProof(ProofObligation obligation) {
         return decision(obligation).shown().isPresent();
     }
 
@@ -399,7 +401,7 @@ final class Conclusions {
         return verdict instanceof Verdict.NotInductive ? 2 : 3;
     }
 
-    private Decision decision(Obligation obligation) {
+    private Decision decision(ProofObligation obligation) {
         return Objects.requireNonNull(decided.get(obligation));
     }
 }

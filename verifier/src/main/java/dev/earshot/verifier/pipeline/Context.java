@@ -14,8 +14,8 @@ import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.independence.Readings;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Scheduler;
@@ -24,7 +24,7 @@ import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.ProtocolCode;
 import dev.earshot.verifier.store.Results;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +40,8 @@ import java.util.function.BooleanSupplier;
  */
 final class Context<P extends RoundProcess<?, ?>> {
     final Protocol<P> protocol;
-    final TransitionSystem read;
-    final TransitionSystem system;
+    final RoundSystem read;
+    final RoundSystem system;
     final ProtocolCode code;
     final Options options;
     final Results results;
@@ -53,7 +53,7 @@ final class Context<P extends RoundProcess<?, ?>> {
     final Culprits culprits;
     final Prover prover;
     final Session session;
-    final List<Obligation> obligations;
+    final List<ProofObligation> obligations;
 
     /** The refuted claims and decided obligations that were reported; a task may run again after a cancellation. */
     private final Set<Object> reported = ConcurrentHashMap.newKeySet();
@@ -68,8 +68,8 @@ final class Context<P extends RoundProcess<?, ?>> {
      */
     Context(
             Protocol<P> protocol,
-            TransitionSystem read,
-            TransitionSystem system,
+            RoundSystem read,
+            RoundSystem system,
             ProtocolCode code,
             Results results,
             Scheduler scheduler,
@@ -92,7 +92,7 @@ final class Context<P extends RoundProcess<?, ?>> {
                         SmallestGroups.class, () -> List.of(new Premises(system).constraints(), options.proving()))
                 .orElse(() -> SmallestGroups.of(prover, system));
         this.session = new Session(system, prover, groups);
-        this.obligations = session.obligations();
+        this.obligations = session.proofObligations();
     }
 
     private Context(Context<P> stated, Lemmas lemmas) {
@@ -110,7 +110,7 @@ final class Context<P extends RoundProcess<?, ?>> {
         this.system = lemmas.addedTo(stated.system);
         this.prover = scheduler.prover(options.proving());
         this.session = new Session(system, prover, stated.session.groups());
-        this.obligations = session.obligations();
+        this.obligations = session.proofObligations();
     }
 
     /** The same where these lemmas are claimed too. */
@@ -137,11 +137,11 @@ final class Context<P extends RoundProcess<?, ?>> {
                                 options.validationSeed())));
     }
 
-    boolean isInferred(Obligation obligation) {
+    boolean isInferred(ProofObligation obligation) {
         return lemmas.isGoalOf(obligation, system);
     }
 
-    private Execution execute(Obligation obligation, Structure model) {
+    private Execution execute(ProofObligation obligation, Structure model) {
         return isInferred(obligation)
                 ? new Execution.Undefined("the solver has a counterexample to what was inferred")
                 : new Counterexamples<>(instances.loader(), system).execute(obligation, model);
@@ -154,7 +154,7 @@ final class Context<P extends RoundProcess<?, ?>> {
     }
 
     /** The inputs of a search for runs that concerns one claim. */
-    List<?> ofRuns(TransitionSystem form, String claim) {
+    List<?> ofRuns(RoundSystem form, String claim) {
         return List.of(
                 code.ofRuns(),
                 code.ofStatement(claim),
@@ -164,7 +164,7 @@ final class Context<P extends RoundProcess<?, ?>> {
                 List.of(options.runningInAll(), options.largestRun(), options.phases(), options.states()));
     }
 
-    static TransitionSystem only(TransitionSystem form, String claim) {
+    static RoundSystem only(RoundSystem form, String claim) {
         return form.withClaims(Set.of(claim)).withInvariants(Set.of(claim));
     }
 
@@ -182,7 +182,7 @@ final class Context<P extends RoundProcess<?, ?>> {
                 this::tell);
     }
 
-    RunSearches<P> searches(TransitionSystem of, BooleanSupplier needless, BiConsumer<String, Trace> told) {
+    RunSearches<P> searches(RoundSystem of, BooleanSupplier needless, BiConsumer<String, Trace> told) {
         return new RunSearches<>(
                 protocol,
                 instances,
@@ -200,13 +200,13 @@ final class Context<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private void tell(Obligation obligation, ObligationReport report) {
+    private void tell(ProofObligation obligation, ObligationReport report) {
         if (reported.add(obligation)) {
             progress.decided(obligation.claim(), report);
         }
     }
 
-    void tellAll(Map<Obligation, Decision> decided) {
+    void tellAll(Map<ProofObligation, Decision> decided) {
         if (!options.quick() && !scheduler.isCancelled() && !hasToldAll) {
             hasToldAll = true;
             progress.allDecided(decided.values().stream().map(Decision::report).toList());

@@ -82,7 +82,7 @@ final class CrossChecks<P extends RoundProcess<?, ?>> {
     }
 
     /** What was explored, and notes on all that was done and left out. */
-    record Done(List<Explored> explored, List<String> notes) {}
+    record Done(List<Explored> explored, ReportNotes notes) {}
 
     /**
      * Waits for the tasks.
@@ -93,15 +93,16 @@ final class CrossChecks<P extends RoundProcess<?, ?>> {
     Done await() {
         List<Explored> explored = exploration.await();
         List<RealRuns.Tried> tried = runs.stream().map(Workers::result).toList();
-        return new Done(explored, ReportNotes.joined(List.of(Meeting.notes(explored), notes(tried))));
+        return new Done(explored, Meeting.notes(explored).and(notes(tried)));
     }
 
     /** That no claim was tried at all concerns the author; the rest is a note on self-checks. */
-    private static List<String> notes(List<RealRuns.Tried> tried) {
+    private static ReportNotes notes(List<RealRuns.Tried> tried) {
         String groups =
                 tried.stream().flatMap(it -> it.groups().stream()).distinct().collect(Collectors.joining(", "));
         if (groups.isEmpty()) {
-            return List.of("the proofs were not tried on whole runs: no group was found that the constraints allow");
+            return ReportNotes.of(
+                    List.of("the proofs were not tried on whole runs: no group was found that the constraints allow"));
         }
         int sampled = sum(tried, RealRuns.Tried::sampled);
         int cutShort = sum(tried, RealRuns.Tried::cutShort);
@@ -114,10 +115,9 @@ final class CrossChecks<P extends RoundProcess<?, ?>> {
                 + sum(tried, RealRuns.Tried::rounds) + " rounds agree with the relation"
                 + (cutShort == 0 ? "" : "; the later rounds of " + cutShort + " runs would cost too much to compare");
         int shown = sampled == 0 ? Math.min(1, gaps.size()) : 0;
-        return ReportNotes.joined(List.of(
-                gaps.subList(0, shown),
-                ReportNotes.onSelfChecks(gaps.subList(shown, gaps.size())),
-                ReportNotes.onSelfChecks(List.of(done))));
+        return ReportNotes.of(gaps.subList(0, shown))
+                .andSelfChecks(gaps.subList(shown, gaps.size()))
+                .andSelfChecks(List.of(done));
     }
 
     private static int sum(List<RealRuns.Tried> tried, ToIntFunction<RealRuns.Tried> count) {

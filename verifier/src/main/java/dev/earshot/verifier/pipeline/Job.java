@@ -22,7 +22,7 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.composition.Composition;
 import dev.earshot.verifier.counterexample.UnreadCode;
 import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Scheduler;
@@ -32,8 +32,7 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.ProtocolCode;
 import dev.earshot.verifier.store.Results;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,7 +59,7 @@ final class Job<P extends RoundProcess<?, ?>> {
     private final Results results;
     private final ProtocolCode code;
     /** The proofs for a second solver, with those of the parts. */
-    private final Map<Obligation, Certificate> proofs = new LinkedHashMap<>();
+    private final Map<ProofObligation, Certificate> proofs = new LinkedHashMap<>();
 
     private final List<ClosingRule> rules = new ArrayList<>();
 
@@ -94,14 +93,15 @@ final class Job<P extends RoundProcess<?, ?>> {
         if (reading.system().isEmpty()) {
             return unread(reading);
         }
-        Composition composed = Composition.of(protocol, reading.system().orElseThrow(), this::ofPart);
+        Composition composed =
+                Composition.of(protocol, reading.system().orElseThrow().model(), this::ofPart);
         restsOn = composed.notes();
-        TransitionSystem whole = composed.system();
-        TransitionSystem asked = claims.isEmpty() ? whole : whole.withClaims(claims);
-        TransitionSystem system = withRoutine(RoutineInvariants.of(setup.reader(), protocol, asked), prover);
+        RoundSystem whole = composed.system();
+        RoundSystem asked = claims.isEmpty() ? whole : whole.withClaims(claims);
+        RoundSystem system = withRoutine(RoutineInvariants.of(setup.reader(), protocol, asked), prover);
         // the parts have had all random cases on the same code; the solver still makes one for each branch that is
         // missed
-        Translation<P> translation = Settled.of(system).size() < 2
+        Translation<P> translation = system.settled().size() < 2
                 ? translation(reading)
                 : new Translation<>(
                         protocol,
@@ -113,7 +113,8 @@ final class Job<P extends RoundProcess<?, ?>> {
         Verdicts verdicts;
         Context<P> stated;
         try {
-            stated = new Context<>(protocol, reading.read().orElseThrow(), system, code, results, scheduler, setup);
+            stated = new Context<>(
+                    protocol, reading.read().orElseThrow().model(), system, code, results, scheduler, setup);
             Context<P> context = setup.inference() == Backend.Inference.PROVE
                     ? stated.storedLemmas().find().map(stated::with).orElse(stated)
                     : stated;
@@ -162,12 +163,12 @@ final class Job<P extends RoundProcess<?, ?>> {
 
     private Report assembled(
             Reading reading, Context<P> stated, Verdicts verdicts, Translation.Compared compared, Prover prover) {
-        TransitionSystem system = stated.system;
+        RoundSystem system = stated.system;
         List<String> notes = new ArrayList<>(Wording.replaced(protocol));
         if (verdicts.claims().isEmpty() && claims.stream().anyMatch(Accounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
-        leftOut(reading.system().orElseThrow(), system).ifPresent(notes::add);
+        leftOut(reading.system().orElseThrow().model(), system).ifPresent(notes::add);
         setup.second().ifPresent(any -> proofs.putAll(certificates(verdicts)));
         Optional<SecondOpinion> opinion = setup.second()
                 .filter(any -> !isPart)
@@ -188,14 +189,14 @@ final class Job<P extends RoundProcess<?, ?>> {
                 system.print(),
                 List.of(),
                 Accounting.claims(protocol, claims, decided, inferred(verdicts, system), liveness),
-                ReportNotes.joined(List.of(
-                        restsOn,
-                        reading.notes(),
-                        RoutineInvariants.notes(system),
-                        ReportNotes.onSelfChecks(compared.notes()),
-                        ReportNotes.onSelfChecks(beyondSmallGroups(compared.validation())),
-                        verdicts.notes(),
-                        notes)),
+                ReportNotes.of(restsOn)
+                        .and(reading.notes())
+                        .and(RoutineInvariants.notes(system))
+                        .andSelfChecks(compared.notes())
+                        .andSelfChecks(beyondSmallGroups(compared.validation()))
+                        .and(verdicts.notes())
+                        .and(notes)
+                        .view(),
                 compared.validation(),
                 verdicts.explored(),
                 stopped,
@@ -204,7 +205,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                 Duration.ofNanos(System.nanoTime() - start));
     }
 
-    private Optional<Inferred> inferred(Verdicts verdicts, TransitionSystem system) {
+    private Optional<Inferred> inferred(Verdicts verdicts, RoundSystem system) {
         return verdicts.lemmas().isEmpty() && verdicts.open().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Inferred(
@@ -225,7 +226,7 @@ final class Job<P extends RoundProcess<?, ?>> {
     /** Which routine invariants were chosen. They have obligations like any other, so the choice is not trusted. */
     private record Chosen(List<String> invariants) {}
 
-    private TransitionSystem withRoutine(RoutineInvariants routine, Prover prover) {
+    private RoundSystem withRoutine(RoutineInvariants routine, Prover prover) {
         return routine.with(
                 routine.isNeedless()
                         ? List.of()
@@ -274,7 +275,7 @@ final class Job<P extends RoundProcess<?, ?>> {
     }
 
     /** A note on how many claims were left out, if any. */
-    private static Optional<String> leftOut(TransitionSystem whole, TransitionSystem asked) {
+    private static Optional<String> leftOut(RoundSystem whole, RoundSystem asked) {
         int count = whole.claims().size()
                 + whole.terminations().size()
                 - asked.claims().size()
@@ -306,8 +307,8 @@ final class Job<P extends RoundProcess<?, ?>> {
     }
 
     /** Beside a second solver no proof is from a store, so each has its certificate. */
-    private static Map<Obligation, Certificate> certificates(Verdicts verdicts) {
-        Map<Obligation, Certificate> proved = new LinkedHashMap<>();
+    private static Map<ProofObligation, Certificate> certificates(Verdicts verdicts) {
+        Map<ProofObligation, Certificate> proved = new LinkedHashMap<>();
         verdicts.decided().forEach((obligation, decision) -> {
             if (decision.isProved()) {
                 proved.put(obligation, ((Outcome.Proved) decision.outcome().orElseThrow()).certificate());

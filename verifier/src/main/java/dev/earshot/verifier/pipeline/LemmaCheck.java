@@ -12,10 +12,9 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.ExecutedStructure;
 import java.util.Arrays;
@@ -35,7 +34,7 @@ final class LemmaCheck {
     private LemmaCheck() {}
 
     /** The first of the invariants that is false in an executed state. */
-    static <P extends RoundProcess<?, ?>> Optional<String> broken(Context<P> context, List<StatedClaim> invariants) {
+    static <P extends RoundProcess<?, ?>> Optional<String> broken(Context<P> context, List<GuidedClaim> invariants) {
         Set<String> broken = new LinkedHashSet<>();
         for (int n : context.session.groups().allowed().stream().limit(GROUPS).toList()) {
             List<Protocol<P>> allowed = context.instances.among(n);
@@ -50,7 +49,7 @@ final class LemmaCheck {
                         .sample(done -> !context.scheduler.isCancelled(), run -> {
                             Structure state = state(context.system, run);
                             invariants.forEach(
-                                    each -> each.at(Places.of(context.system).place(run.round()))
+                                    each -> each.at(context.system.places().place(run.round()))
                                             .filter(at -> !Evaluator.holds(at.formula(), state))
                                             .ifPresent(at -> broken.add(each.name())));
                         });
@@ -61,7 +60,7 @@ final class LemmaCheck {
         return broken.stream().findFirst();
     }
 
-    private static <P extends RoundProcess<?, ?>> Structure state(TransitionSystem system, Lockstep<P> run) {
+    private static <P extends RoundProcess<?, ?>> Structure state(RoundSystem system, Lockstep<P> run) {
         List<P> processes = run.now().processes();
         Map<Tense, List<List<Object>>> fields = new EnumMap<>(Tense.class);
         fields.put(Tense.NOW, fields(run, run.now()));

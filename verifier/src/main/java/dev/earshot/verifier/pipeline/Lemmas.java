@@ -5,12 +5,14 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.Places;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +38,14 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
     record Step(int termination, int link, Map<Integer, StoredTerm> at) {}
 
     /** What the search adds to the system. */
-    static Lemmas of(Search.Found found, TransitionSystem system) {
+    static Lemmas of(Search.Found found, RoundSystem system) {
         List<Invariant> invariants = found.invariants().stream()
                 .map(Search.Invariant::claim)
                 .map(it -> new Invariant(it.name(), it.kind() == StatedClaim.Kind.INVARIANT_SINCE_START, stored(it)))
                 .toList();
         List<Step> steps = new ArrayList<>();
         for (int t = 0; t < system.terminations().size(); t++) {
-            GoodRounds chain = system.terminations().get(t);
+            RoundChain chain = system.terminations().get(t);
             for (Search.Step step : found.steps()) {
                 if (step.termination().equals(chain.name())
                         && step.link() < chain.links().size() - 1) {
@@ -56,7 +58,7 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
         return new Lemmas(invariants, steps, found.statements());
     }
 
-    private static Map<Integer, StoredTerm> stored(StatedClaim claim) {
+    private static Map<Integer, StoredTerm> stored(GuidedClaim claim) {
         Map<Integer, StoredTerm> at = new TreeMap<>();
         claim.at().forEach(each -> at.put(each.round(), StoredTerm.of(each.formula())));
         return at;
@@ -67,15 +69,15 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
     }
 
     /** For each invariant that does not hold at all rounds, where it does, as in {@code after Vote}. */
-    Map<String, String> rounds(TransitionSystem system) {
+    Map<String, String> rounds(RoundSystem system) {
         int count = system.rounds().size();
         return invariants.stream()
                 .filter(it -> it.at().size() < count)
                 .collect(Collectors.toMap(Invariant::name, it -> where(it, system)));
     }
 
-    private static String where(Invariant invariant, TransitionSystem system) {
-        Places places = Places.of(system);
+    private static String where(Invariant invariant, RoundSystem system) {
+        Places places = system.places();
         List<String> where = new ArrayList<>();
         // no round leads back to an opening
         if (places.opening() > 0 && invariant.at().containsKey(0)) {
@@ -92,9 +94,9 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
     }
 
     /** The invariants as claims. */
-    List<StatedClaim> claims() {
+    List<GuidedClaim> claims() {
         return invariants.stream()
-                .map(it -> new StatedClaim(
+                .map(it -> new GuidedClaim(
                         it.isSinceStart() ? StatedClaim.Kind.INVARIANT_SINCE_START : StatedClaim.Kind.INVARIANT,
                         it.name(),
                         PLACE,
@@ -106,12 +108,12 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
     }
 
     /** Whether the goal of the obligation is inferred, so that no code can evaluate it. */
-    boolean isGoalOf(Obligation obligation, TransitionSystem system) {
+    boolean isGoalOf(ProofObligation obligation, RoundSystem system) {
         if (obligation.kind() != Obligation.Kind.LINK) {
             return invariants.stream().anyMatch(it -> it.name().equals(obligation.claim()));
         }
         return steps.stream().anyMatch(step -> {
-            GoodRounds chain = system.terminations().get(step.termination());
+            RoundChain chain = system.terminations().get(step.termination());
             return chain.name().equals(obligation.claim())
                     && chain.links()
                             .get(step.link())
@@ -121,27 +123,15 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
         });
     }
 
-    TransitionSystem addedTo(TransitionSystem system) {
-        List<GoodRounds> chains = new ArrayList<>(system.terminations());
+    RoundSystem addedTo(RoundSystem system) {
+        List<RoundChain> chains = new ArrayList<>(system.terminations());
         steps.forEach(step -> chains.set(step.termination(), with(step, chains.get(step.termination()))));
-        return new TransitionSystem(
-                        system.name(),
-                        system.variables(),
-                        system.parameters(),
-                        system.constraints(),
-                        system.initial(),
-                        system.rounds(),
-                        system.presence(),
-                        system.assumptions(),
-                        system.enforced(),
-                        system.claims(),
-                        chains)
-                .withFound(claims());
+        return system.claiming(system.claims(), chains).withFound(claims());
     }
 
-    private static GoodRounds with(Step step, GoodRounds chain) {
-        List<GoodRounds.Link> links = new ArrayList<>(chain.links());
-        StatedClaim stated = links.get(step.link()).reached();
+    private static RoundChain with(Step step, RoundChain chain) {
+        List<RoundChain.Link> links = new ArrayList<>(chain.links());
+        GuidedClaim stated = links.get(step.link()).reached();
         List<StatedClaim.At> both = new ArrayList<>();
         for (StatedClaim.At at : stated.at()) {
             Term more = Optional.ofNullable(step.at().get(at.round()))
@@ -152,9 +142,9 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
         }
         links.set(
                 step.link(),
-                new GoodRounds.Link(
+                new RoundChain.Link(
                         links.get(step.link()).conditions(),
-                        new StatedClaim(stated.kind(), stated.name(), stated.where(), both, stated.guidance())));
-        return new GoodRounds(chain.name(), chain.where(), chain.start(), links);
+                        new GuidedClaim(stated.kind(), stated.name(), stated.where(), both, stated.guidance())));
+        return new RoundChain(chain.name(), chain.where(), chain.start(), links);
     }
 }

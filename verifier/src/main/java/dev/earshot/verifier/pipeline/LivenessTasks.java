@@ -8,8 +8,8 @@ import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.liveness.LivenessCheck;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LivenessTasks {
     private final Context<?> context;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final List<ClosingRule> rules;
     private final LivenessCheck check;
     private final boolean hasInferredGoals;
@@ -43,7 +43,7 @@ final class LivenessTasks {
         return context.scheduler.isCancelled() ? List.of() : found;
     }
 
-    private Liveness of(GoodRounds chain, String className) {
+    private Liveness of(RoundChain chain, String className) {
         Settings settings = LivenessCheck.limited(context.options.proving());
         try {
             Counterexamples<?> real = new Counterexamples<>(context.instances.loader(), system);

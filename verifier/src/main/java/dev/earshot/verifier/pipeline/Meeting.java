@@ -116,11 +116,11 @@ final class Meeting<P extends RoundProcess<?, ?>> {
     }
 
     /** What was explored, as a note for a report. That nothing was concerns the author. */
-    static List<String> notes(List<Explored> explored) {
+    static ReportNotes notes(List<Explored> explored) {
         String groups = explored.stream().map(Explored::text).collect(Collectors.joining(", "));
         return explored.stream().allMatch(group -> group.states() == 0)
-                ? List.of("the proofs were not cross-checked by exploration: " + groups)
-                : ReportNotes.onSelfChecks(
+                ? ReportNotes.of(List.of("the proofs were not cross-checked by exploration: " + groups))
+                : ReportNotes.NONE.andSelfChecks(
                         List.of("explored " + groups + " as well: no executed run breaks what is proved"));
     }
 

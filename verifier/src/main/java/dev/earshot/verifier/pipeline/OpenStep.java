@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,7 @@ final class OpenStep {
     /** The claim with the search's step and the advice on that; empty unless the real code reproduces it. */
     static <P extends RoundProcess<?, ?>> Optional<ClaimReport> of(
             Context<P> context, Search.Open open, ClaimReport claim) {
-        Obligation goal = open.obligation();
+        ProofObligation goal = open.obligation();
         if (!claim.name().equals(open.claim())
                 || !(claim.verdict() instanceof Verdict.NotInductive)
                 || open.step().isEmpty()

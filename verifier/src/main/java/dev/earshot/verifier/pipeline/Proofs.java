@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Scheduler;
@@ -26,7 +27,6 @@ import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.store.KeptText;
 import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,21 +52,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Proofs {
     private final Session session;
-    private final List<Obligation> obligations;
+    private final List<ProofObligation> obligations;
     private final Options options;
     private final Results results;
     private final Scheduler scheduler;
     private final Verdict.Proved proved;
-    private final BiFunction<Obligation, Structure, Execution> counterexamples;
+    private final BiFunction<ProofObligation, Structure, Execution> counterexamples;
     private final Culprits culprits;
     private final String className;
-    private final BiConsumer<Obligation, ObligationReport> told;
+    private final BiConsumer<ProofObligation, ObligationReport> told;
     private final Remainder remainder;
     private final Screening screening;
-    private final Memo<Map.Entry<Obligation, Patience>, Results.Entry<Results.Proof>> entries;
+    private final Memo<Map.Entry<ProofObligation, Patience>, Results.Entry<Results.Proof>> entries;
 
     /** The obligations whose decision lacks the search of small groups, so that it is neither final nor stored. */
-    private final Map<Obligation, Patience> provisional = new ConcurrentHashMap<>();
+    private final Map<ProofObligation, Patience> provisional = new ConcurrentHashMap<>();
 
     /**
      * What became of an obligation.
@@ -97,20 +97,20 @@ final class Proofs {
     Proofs(
             Session session,
             Prover prover,
-            List<Obligation> obligations,
+            List<ProofObligation> obligations,
             Options options,
             Results results,
             Scheduler scheduler,
-            BiFunction<Obligation, Structure, Execution> counterexamples,
+            BiFunction<ProofObligation, Structure, Execution> counterexamples,
             Culprits culprits,
             String className,
-            BiConsumer<Obligation, ObligationReport> told) {
+            BiConsumer<ProofObligation, ObligationReport> told) {
         this.session = session;
         this.obligations = obligations;
         this.options = options;
         this.results = results;
         this.scheduler = scheduler;
-        this.proved = Conclusions.proved(session.system());
+        this.proved = Conclusions.proved(session.model());
         this.counterexamples = counterexamples;
         this.culprits = culprits;
         this.className = className;
@@ -122,7 +122,7 @@ final class Proofs {
     }
 
     /** By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. */
-    Map<Obligation, Integer> refuted() {
+    Map<ProofObligation, Integer> refuted() {
         return screening.refuted(any -> true);
     }
 
@@ -137,14 +137,15 @@ final class Proofs {
      * @param whenQueued runs once no further proof is needed
      * @param ifProved is given the decisions if all are proved, before the last small groups are searched
      */
-    Optional<Map<Obligation, Decision>> attempt(Runnable whenQueued, Consumer<Map<Obligation, Decision>> ifProved) {
-        Set<Obligation> fresh = obligations.stream()
+    Optional<Map<ProofObligation, Decision>> attempt(
+            Runnable whenQueued, Consumer<Map<ProofObligation, Decision>> ifProved) {
+        Set<ProofObligation> fresh = obligations.stream()
                 .filter(each -> stored(each, Patience.WHOLE).isEmpty())
                 .collect(Collectors.toSet());
         if (!screening.passes(fresh::contains)) {
             return Optional.empty();
         }
-        Map<Obligation, Decision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
+        Map<ProofObligation, Decision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
         if (decided.values().stream().allMatch(Decision::isProved)) {
             ifProved.accept(decided);
         }
@@ -163,41 +164,41 @@ final class Proofs {
     }
 
     /** Decides the obligations, and passes over those that these refuted claims make needless. */
-    Map<Obligation, Decision> decide(Set<String> broken) {
-        Map<Obligation, Integer> refuted = refuted();
+    Map<ProofObligation, Decision> decide(Set<String> broken) {
+        Map<ProofObligation, Integer> refuted = refuted();
         boolean isShaken = obligations.stream()
-                .filter(Obligation::isFoundation)
+                .filter(ProofObligation::isFoundation)
                 .anyMatch(each -> broken.contains(each.claim()) || refuted.containsKey(each));
         return decide(isShaken ? Patience.LITTLE : Patience.WHOLE, each -> needless(each, broken), () -> {});
     }
 
     /** Why a proof of the obligation would say nothing; empty if it would be useful. */
-    private Optional<String> needless(Obligation obligation, Set<String> broken) {
+    private Optional<String> needless(ProofObligation obligation, Set<String> broken) {
         // where code throws in one place, it may be right in all others
         if (broken.contains(obligation.claim()) && !obligation.claim().equals(Obligations.DEFINEDNESS)) {
             return Optional.of("no proof was attempted, since a run breaks \"" + obligation.claim() + "\"");
         }
-        return session.system().claims().stream()
+        return session.model().claims().stream()
                 .filter(claim -> (claim.isInvariant() || claim.isLemma()) && broken.contains(claim.name()))
                 .filter(claim -> obligation.restsOnInvariants())
                 .findFirst()
                 .map(claim -> "no proof was attempted, since it rests on \"" + claim.name() + "\", which a run breaks");
     }
 
-    private Map<Obligation, Decision> decide(
-            Patience patience, Function<Obligation, Optional<String>> needless, Runnable whenQueued) {
-        List<Future<Map<Obligation, Decision>>> tasks = new ArrayList<>();
-        List<Future<Map<Obligation, Decision>>> foundations = new ArrayList<>();
+    private Map<ProofObligation, Decision> decide(
+            Patience patience, Function<ProofObligation, Optional<String>> needless, Runnable whenQueued) {
+        List<Future<Map<ProofObligation, Decision>>> tasks = new ArrayList<>();
+        List<Future<Map<ProofObligation, Decision>>> foundations = new ArrayList<>();
         obligations.stream()
                 .collect(Collectors.groupingBy(Proofs::budgetOf, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 // first what all rest on; then the largest, so that no thread is left with a long one at the end
-                .sorted(Comparator.comparing((List<Obligation> sharing) -> !isFoundation(sharing))
+                .sorted(Comparator.comparing((List<ProofObligation> sharing) -> !isFoundation(sharing))
                         .thenComparingInt(sharing -> -sharing.size()))
                 .forEach(sharing -> {
                     Budget budget = new Budget(foundations);
-                    Future<Map<Obligation, Decision>> task = scheduler.first(
+                    Future<Map<ProofObligation, Decision>> task = scheduler.first(
                             budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, needless));
                     tasks.add(task);
                     if (isFoundation(sharing)) {
@@ -205,30 +206,30 @@ final class Proofs {
                     }
                 });
         whenQueued.run();
-        Map<Obligation, Decision> decided = new LinkedHashMap<>();
+        Map<ProofObligation, Decision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
         tasks.forEach(task -> decided.putAll(Workers.result(task)));
         return decided;
     }
 
-    private static boolean isFoundation(List<Obligation> sharing) {
-        return sharing.stream().anyMatch(Obligation::isFoundation);
+    private static boolean isFoundation(List<ProofObligation> sharing) {
+        return sharing.stream().anyMatch(ProofObligation::isFoundation);
     }
 
     /** The obligations of a claim share a budget. Operations that may throw have nothing to do with each other. */
-    private static String budgetOf(Obligation obligation) {
+    private static String budgetOf(ProofObligation obligation) {
         return obligation.claim().equals(Obligations.DEFINEDNESS) ? obligation.name() : obligation.claim();
     }
 
     /** Decides obligations that share a budget. One that stays open has used it up: the claim cannot be proved. */
-    private Map<Obligation, Decision> inTurn(
-            List<Obligation> sharing,
+    private Map<ProofObligation, Decision> inTurn(
+            List<ProofObligation> sharing,
             Patience patience,
             Budget budget,
-            Function<Obligation, Optional<String>> needless) {
-        Map<Obligation, Decision> decided = new HashMap<>();
+            Function<ProofObligation, Optional<String>> needless) {
+        Map<ProofObligation, Decision> decided = new HashMap<>();
         Patience left = patience;
-        for (Obligation obligation : sharing) {
+        for (ProofObligation obligation : sharing) {
             Decision decision = decide(obligation, left, budget, needless.apply(obligation));
             if (decision.report().verdict() instanceof Verdict.Unknown unknown
                     && !unknown.leaf().isEmpty()) {
@@ -242,7 +243,7 @@ final class Proofs {
         return decided;
     }
 
-    private Decision decide(Obligation obligation, Patience patience, Budget budget, Optional<String> needless) {
+    private Decision decide(ProofObligation obligation, Patience patience, Budget budget, Optional<String> needless) {
         long start = System.nanoTime() - screening.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
@@ -277,7 +278,7 @@ final class Proofs {
                 : prove(obligation, patience, budget, isPure, start);
     }
 
-    private Optional<Results.Proof> stored(Obligation obligation, Patience patience) {
+    private Optional<Results.Proof> stored(ProofObligation obligation, Patience patience) {
         return entries.of(Map.entry(obligation, patience))
                 .find()
                 .filter(proof -> proof.alternative() >= 0
@@ -285,8 +286,8 @@ final class Proofs {
     }
 
     /** Why an obligation about code that was not read stays open, and what helps. */
-    private String unread(Obligation obligation) {
-        RoundRelation round = session.system().rounds().get(obligation.round());
+    private String unread(ProofObligation obligation) {
+        RoundRelation round = session.model().rounds().get(obligation.round());
         List<String> cures = new ArrayList<>();
         if (round.waiting().isEmpty()) {
             cures.add("use the methods of the mailbox and integer arithmetic, as in 2 * in.size() > n()");
@@ -299,7 +300,7 @@ final class Proofs {
     }
 
     /** Tries no proof, and shows a small counterexample if there is one. */
-    private Decision passOver(Obligation obligation, String why, boolean isNeedless, long start) {
+    private Decision passOver(ProofObligation obligation, String why, boolean isNeedless, long start) {
         Optional<SmallGroups> small = screening.small(obligation);
         Optional<Outcome.Refuted> refuted = small.flatMap(SmallGroups::refuted);
         Verdict verdict = refuted.map(found -> executed(obligation, found.structure()))
@@ -312,7 +313,7 @@ final class Proofs {
                 isNeedless && refuted.isEmpty());
     }
 
-    private Decision prove(Obligation obligation, Patience patience, Budget budget, boolean isPure, long start) {
+    private Decision prove(ProofObligation obligation, Patience patience, Budget budget, boolean isPure, long start) {
         Optional<SmallGroups> small = screening.small(obligation);
         Optional<Results.Entry<Unproved>> attempts = small.filter(
                         it -> isPure && it.refuted().isEmpty())
@@ -367,24 +368,25 @@ final class Proofs {
                 false);
     }
 
-    private static String text(Obligation obligation) {
+    private static String text(ProofObligation obligation) {
         return KeptText.hash(obligation.alternatives().toString());
     }
 
     /** Whether it speaks only of larger groups than are known to be allowed, of which everything is true. */
-    private boolean isOfNoGroup(Obligation obligation, Sequent sequent) {
+    private boolean isOfNoGroup(ProofObligation obligation, Sequent sequent) {
         return obligation.kind() == Obligation.Kind.POSSIBLE
                 && session.possibility(sequent.hypotheses()) != Session.Possibility.SEEN;
     }
 
-    private ObligationReport report(Obligation obligation, Verdict verdict, long effort, long start, boolean cached) {
+    private ObligationReport report(
+            ProofObligation obligation, Verdict verdict, long effort, long start, boolean cached) {
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return new ObligationReport(
                 obligation.name(), Internals.place(className, obligation.where()), verdict, effort, time, cached);
     }
 
     /** A proof counts only if its premises are known to be possible. */
-    private Verdict verdictIfPossible(Obligation obligation, @Nullable Outcome outcome) {
+    private Verdict verdictIfPossible(ProofObligation obligation, @Nullable Outcome outcome) {
         Verdict verdict = verdict(obligation, outcome);
         if (!(verdict instanceof Verdict.Proved)) {
             return verdict;
@@ -398,7 +400,7 @@ final class Proofs {
         };
     }
 
-    private Verdict verdict(Obligation obligation, @Nullable Outcome outcome) {
+    private Verdict verdict(ProofObligation obligation, @Nullable Outcome outcome) {
         if (outcome instanceof Outcome.Proved) {
             return proved;
         }
@@ -422,13 +424,13 @@ final class Proofs {
     }
 
     /** The condition on heard-of sets is the last premise. */
-    private String whyImpossible(Obligation obligation) {
+    private String whyImpossible(ProofObligation obligation) {
         var premises = obligation.consistent();
         if (session.possibility(premises.subList(0, premises.size() - 1)) != Session.Possibility.NONE) {
             return "no heard-of sets satisfy it for any n, so any proof is vacuous";
         }
         return "what is to hold at the start of this round is contradictory, so any proof is vacuous"
-                + (Places.of(session.system()).opening() > 0
+                + (session.model().places().opening() > 0
                         ? "; good rounds start after the opening, so state its effect with spec.step"
                         : "");
     }
@@ -459,7 +461,7 @@ final class Proofs {
                 .toList();
     }
 
-    private Verdict executed(Obligation obligation, Structure structure) {
+    private Verdict executed(ProofObligation obligation, Structure structure) {
         Execution execution = counterexamples.apply(obligation, structure);
         if (execution instanceof Execution.Reproduced
                 && counterexamples.apply(obligation, SmallNumbers.in(structure, obligation))

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -10,7 +10,7 @@ import dev.earshot.specs.sampling.CannotSample;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class RealRuns<P extends RoundProcess<?, ?>> {
     private static final long EFFORT = 1_000_000;
 
     private final Proved proved;
-    private final TransitionSystem read;
+    private final RoundSystem read;
     private final Collection<?> constants;
     private final long seed;
     private final int cases;
@@ -73,8 +73,7 @@ final class RealRuns<P extends RoundProcess<?, ?>> {
      * @param constants what the class files mention
      * @param options their cases of validation scale the number and length of the runs
      */
-    RealRuns(
-            Proved proved, TransitionSystem read, Collection<?> constants, Options options, BooleanSupplier cancelled) {
+    RealRuns(Proved proved, RoundSystem read, Collection<?> constants, Options options, BooleanSupplier cancelled) {
         this.proved = proved;
         this.read = read;
         this.constants = constants;
@@ -130,7 +129,7 @@ final class RealRuns<P extends RoundProcess<?, ?>> {
     }
 
     private boolean run(Protocol<P> instance, int n, int runs, boolean isFirst, boolean isLong) {
-        RoundOrder order = RoundOrder.of(instance.rounds());
+        RoundOrder order = instance.roundOrder();
         int length = order.opening() + Math.max(8, PHASES * order.perPhase());
         RunCase<P> steps = new RunCase<>(instance, read, constants);
         boolean isSampled = sample(instance, n, runs, length, steps);

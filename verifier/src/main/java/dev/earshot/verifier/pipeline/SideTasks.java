@@ -9,14 +9,15 @@ import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.BranchNotes;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.StoredRun;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  */
 final class SideTasks<P extends RoundProcess<?, ?>> {
     private final Context<P> context;
-    private final Map<Obligation, Decision> decided;
+    private final Map<ProofObligation, Decision> decided;
     private final boolean isAllProved;
     /** The cross-checks, if they could be queued before the verdicts are known. */
     private final Optional<CrossChecks<P>> early;
@@ -47,7 +48,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
     private final Optional<BranchNotes> branches;
 
     /** Queues them. */
-    SideTasks(Context<P> context, Map<Obligation, Decision> decided, boolean isAllProved) {
+    SideTasks(Context<P> context, Map<ProofObligation, Decision> decided, boolean isAllProved) {
         this.context = context;
         this.decided = decided;
         this.isAllProved = isAllProved;
@@ -55,16 +56,16 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                 ? Optional.of(new CrossChecks<>(
                         context,
                         Proved.of(Stream.concat(
-                                        context.system.claims().stream().map(StatedClaim::name),
-                                        context.system.terminations().stream().map(GoodRounds::name))
+                                        context.system.claims().stream().map(GuidedClaim::name),
+                                        context.system.terminations().stream().map(RoundChain::name))
                                 .toList())))
                 : Optional.empty();
-        for (StatedClaim claim : context.system.claims()) {
+        for (GuidedClaim claim : context.system.claims()) {
             if (claim.kind() == StatedClaim.Kind.REACHABLE) {
                 reaching.put(claim.name(), search(claim.name(), runs -> runs.reaching(claim, isAllProved)));
             }
         }
-        for (GoodRounds chain : context.system.terminations()) {
+        for (RoundChain chain : context.system.terminations()) {
             if (chain.start().isPresent()
                     && isProved(
                             decided, each -> each.isFoundation() || each.claim().equals(chain.name()))) {
@@ -72,7 +73,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
             }
         }
         // the branches of a sequence are those of its parts
-        this.branches = Settled.of(context.system).isEmpty()
+        this.branches = context.system.settled().isEmpty()
                         && isAllProved
                         && !context.obligations.isEmpty()
                         && !context.options.quick()
@@ -96,7 +97,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
     /** Waits for the tasks, and gives the open claims the advice. */
     Verdicts verdicts(RunSearches<P> runs, UnaryOperator<List<ClaimReport>> advice, List<String> searched) {
         Map<String, Trace> traces = new LinkedHashMap<>(runs.broken());
-        for (StatedClaim assumption : context.system.assumptions()) {
+        for (GuidedClaim assumption : context.system.assumptions()) {
             if (Verification.failed(decided, context.options).keySet().stream()
                     .anyMatch(each -> each.kind() == Obligation.Kind.ENFORCED
                             && each.claim().equals(assumption.name()))) {
@@ -117,7 +118,8 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
         List<ClaimReport> claims = conclusions.claims();
         Optional<CrossChecks<P>> checks = crossChecks(claims);
         List<ClaimReport> advised = context.scheduler.isCancelled() ? claims : advice.apply(claims);
-        CrossChecks.Done done = checks.map(CrossChecks::await).orElse(new CrossChecks.Done(List.of(), List.of()));
+        CrossChecks.Done done =
+                checks.map(CrossChecks::await).orElse(new CrossChecks.Done(List.of(), ReportNotes.NONE));
         List<String> notes = new ArrayList<>();
         if (!context.obligations.isEmpty()) {
             notes.addAll(Conclusions.constraints(context.system));
@@ -136,12 +138,11 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                 decided,
                 advised.stream().map(runs::withUnscheduled).toList(),
                 done.explored(),
-                ReportNotes.joined(List.of(
-                        notes,
-                        branches.map(BranchNotes::await).orElse(List.of()),
-                        searched,
-                        ReportNotes.onSelfChecks(unsearched()),
-                        done.notes())),
+                ReportNotes.of(notes)
+                        .and(branches.map(BranchNotes::await).orElse(ReportNotes.NONE))
+                        .and(searched)
+                        .andSelfChecks(unsearched())
+                        .and(done.notes()),
                 context.lemmas,
                 Optional.empty());
     }
@@ -184,7 +185,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
         return notes;
     }
 
-    private static boolean isProved(Map<Obligation, Decision> decided, Predicate<Obligation> which) {
+    private static boolean isProved(Map<ProofObligation, Decision> decided, Predicate<ProofObligation> which) {
         return decided.entrySet().stream()
                 .allMatch(
                         entry -> !which.test(entry.getKey()) || entry.getValue().isProved());

@@ -2,7 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Workers;
@@ -68,13 +68,13 @@ final class Speculation<P extends RoundProcess<?, ?>> {
      *
      * @param crossChecks queues tasks for the threads that the proofs leave idle
      */
-    Optional<Map<Obligation, Decision>> prove(Runnable crossChecks) {
+    Optional<Map<ProofObligation, Decision>> prove(Runnable crossChecks) {
         if (state == State.FAILED) {
             return Optional.empty();
         }
         prover.beforeLongAttempts(this::sample);
         context.scheduler.atTheLatest(HEAD_START, exploring);
-        Optional<Map<Obligation, Decision>> decided = proofs.attempt(
+        Optional<Map<ProofObligation, Decision>> decided = proofs.attempt(
                 () -> {
                     context.scheduler.queue(exploring);
                     crossChecks.run();

@@ -7,8 +7,8 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.inference.search.Search;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Session;
@@ -39,16 +39,19 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
      * @param open the goal that the search could not close
      */
     record Result<P extends RoundProcess<?, ?>>(
-            Context<P> context, Map<Obligation, Decision> decided, Optional<Search.Open> open, List<String> notes) {
+            Context<P> context,
+            Map<ProofObligation, Decision> decided,
+            Optional<Search.Open> open,
+            List<String> notes) {
         boolean isAllProved() {
             return Verification.areProved(decided);
         }
     }
 
     private final Context<P> stated;
-    private final Map<Obligation, Decision> before;
+    private final Map<ProofObligation, Decision> before;
 
-    Strengthening(Context<P> stated, Map<Obligation, Decision> before) {
+    Strengthening(Context<P> stated, Map<ProofObligation, Decision> before) {
         this.stated = stated;
         this.before = before;
     }
@@ -129,12 +132,13 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
             return rejected(fault.get());
         }
         Context<P> stronger = stated.with(lemmas);
-        Map<Obligation, Decision> decided = stronger.proofs(stronger.prover).decide(Set.of());
+        Map<ProofObligation, Decision> decided =
+                stronger.proofs(stronger.prover).decide(Set.of());
         Set<String> wereProved = before.values().stream()
                 .filter(Decision::isProved)
                 .map(each -> each.report().name())
                 .collect(Collectors.toSet());
-        for (Map.Entry<Obligation, Decision> each : decided.entrySet()) {
+        for (Map.Entry<ProofObligation, Decision> each : decided.entrySet()) {
             if (!each.getValue().isProved()
                     && (stronger.isInferred(each.getKey())
                             || wereProved.contains(each.getKey().name()))) {

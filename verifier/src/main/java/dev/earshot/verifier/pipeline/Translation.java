@@ -7,15 +7,15 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.ProtocolCode;
 import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.BranchCases;
 import dev.earshot.verifier.validation.BranchCases.Reached;
 import dev.earshot.verifier.validation.Forms;
@@ -46,8 +46,8 @@ final class Translation<P extends RoundProcess<?, ?>> {
     private static final long STATEMENT_EFFORT = 5_000;
 
     private final Protocol<P> protocol;
-    private final TransitionSystem read;
-    private final TransitionSystem proved;
+    private final RoundSystem read;
+    private final RoundSystem proved;
     private final ProtocolCode code;
     private final Options options;
     private final Results results;
@@ -56,7 +56,7 @@ final class Translation<P extends RoundProcess<?, ?>> {
     private Optional<Future<Gaps>> forms = Optional.empty();
 
     /** By system; inference adds a second one. */
-    private final Map<TransitionSystem, Future<Steps>> premises = new LinkedHashMap<>();
+    private final Map<RoundSystem, Future<Steps>> premises = new LinkedHashMap<>();
 
     /** On how many executed steps the premises held. */
     private record Steps(int count) {}
@@ -78,8 +78,8 @@ final class Translation<P extends RoundProcess<?, ?>> {
             Results results,
             Scheduler scheduler) {
         this.protocol = protocol;
-        this.read = reading.read().orElseThrow();
-        this.proved = reading.system().orElseThrow();
+        this.read = reading.read().orElseThrow().model();
+        this.proved = reading.system().orElseThrow().model();
         this.code = code;
         this.options = options;
         this.results = results;
@@ -105,7 +105,7 @@ final class Translation<P extends RoundProcess<?, ?>> {
     }
 
     /** Queues the tasks, and the check of the premises of these obligations of the system. */
-    void start(TransitionSystem system, List<Obligation> obligations) {
+    void start(RoundSystem system, List<ProofObligation> obligations) {
         start();
         premises.computeIfAbsent(
                 system,

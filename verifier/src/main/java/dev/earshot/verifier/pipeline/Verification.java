@@ -7,7 +7,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.smt.Outcome;
@@ -22,10 +22,13 @@ import java.util.stream.Stream;
 /**
  * The order of the tasks that decide the claims of one protocol.
  *
- * <pre>
- * proofs, small groups ──┬─ all proved ───────────────────────────────────→ branches, runs, exploration ─→ verdicts
- * first exploration ─────┴─ else: runs against claims → proofs that are left → more runs, inference ─────↗
- * </pre>
+ * <ol>
+ *   <li>Speculate: try all proofs, beside the first exploration. A specification with all its invariants ends here.
+ *   <li>Decide every obligation from the stated invariants, with the cheap searches for runs.
+ *   <li>Work on what is open: infer the missing invariants, or else advise the author. The costly searches for runs
+ *       belong to this stage.
+ *   <li>Conclude: {@link SideTasks} derives the verdicts, and cross-checks the proofs.
+ * </ol>
  *
  * @param <P> the processes
  */
@@ -45,37 +48,65 @@ final class Verification<P extends RoundProcess<?, ?>> {
      * @throws Disagreement if a run breaks a claim that was proved
      */
     Verdicts verdicts() {
-        Runnable crossChecks = () -> translation.start(context.system, context.obligations);
         Speculation<P> speculation = new Speculation<>(context);
-        Optional<Map<Obligation, Decision>> attempted = speculation.prove(crossChecks);
+        Optional<Map<ProofObligation, Decision>> attempted = speculation.prove(this::startValidation);
         if (attempted.filter(Verification::areProved).isPresent()) {
-            return new SideTasks<>(context, attempted.get(), true)
-                    .verdicts(speculation.crossCheck(), claims -> advised(claims, attempted.get()), List.of());
+            return allProved(speculation, attempted.get());
         }
-        crossChecks.run();
+
+        startValidation();
         RunSearches<P> runs = speculation.firstRuns();
-        Map<Obligation, Decision> decided = decide(speculation.proofs(), attempted, runs);
+        Map<ProofObligation, Decision> decided = decide(speculation.proofs(), attempted, runs);
+
         Strengthening<P> strengthening = new Strengthening<>(context, decided);
-        boolean infers = context.inference == Backend.Inference.PROVE
-                && context.lemmas.isEmpty()
-                && !context.options.quick()
-                && strengthening.mayHelp();
-        boolean areTrue = !infers && runs.isUndecided() && adviseEarly(decided);
-        if (infers && runs.isUndecided()) {
-            Optional<Strengthening.Result<P>> result = strengthening.searchedBeside(runs);
-            if (result.isPresent()) {
-                return inferred(result.get(), runs);
-            }
-        } else if (!areTrue) {
-            runs.last(() -> false);
+        return runs.isUndecided() && mayInfer() && strengthening.mayHelp()
+                ? byInference(strengthening, decided, runs)
+                : withAdvice(decided, runs);
+    }
+
+    private void startValidation() {
+        translation.start(context.system, context.obligations);
+    }
+
+    private Verdicts allProved(Speculation<P> speculation, Map<ProofObligation, Decision> decided) {
+        return new SideTasks<>(context, decided, true)
+                .verdicts(speculation.crossCheck(), claims -> advised(claims, decided), List.of());
+    }
+
+    /** Decides the obligations where the speculation has not proved all, with the cheap searches for runs. */
+    private Map<ProofObligation, Decision> decide(
+            Optional<Proofs> begun, Optional<Map<ProofObligation, Decision>> attempted, RunSearches<P> runs) {
+        Proofs anew = context.proofs(context.prover);
+        boolean passesSmallGroups =
+                begun.isEmpty() ? runs.broken().isEmpty() && anew.refuted().isEmpty() : attempted.isPresent();
+        if (passesSmallGroups) {
+            runs.beforeLongProofs();
         }
-        return new SideTasks<>(context, decided, runs.broken().isEmpty() && areProved(decided))
-                .verdicts(
-                        runs,
-                        claims -> advised(claims, decided),
-                        areTrue
-                                ? List.of("the claims are true: adding the inferred invariants proves them")
-                                : runs.notes());
+        // speculative decisions assumed that no run breaks a claim, so they are made again if one does
+        Optional<Proofs> counted =
+                begun.filter(any -> attempted.isEmpty() || runs.broken().isEmpty());
+        Proofs proofs = counted.orElse(anew);
+        Map<ProofObligation, Decision> decided = counted.flatMap(any -> attempted)
+                .orElseGet(() -> {
+                    runs.beforeProofs(context.obligations, proofs.refuted(), proofs::remainder);
+                    return proofs.decide(runs.broken().keySet());
+                });
+        context.tellAll(decided);
+        runs.afterProofs(failed(decided, context.options), proofs::remainder);
+        return decided;
+    }
+
+    private boolean mayInfer() {
+        return context.inference == Backend.Inference.PROVE && context.lemmas.isEmpty() && !context.options.quick();
+    }
+
+    /** The verdicts with inferred invariants, unless a run breaks a claim. */
+    private Verdicts byInference(
+            Strengthening<P> strengthening, Map<ProofObligation, Decision> decided, RunSearches<P> runs) {
+        return strengthening
+                .searchedBeside(runs)
+                .map(result -> inferred(result, runs))
+                .orElseGet(() -> asStated(decided, runs, runs.notes()));
     }
 
     private Verdicts inferred(Strengthening.Result<P> result, RunSearches<P> runs) {
@@ -100,30 +131,22 @@ final class Verification<P extends RoundProcess<?, ?>> {
                 .leaving(result.open().map(open -> open.claim()));
     }
 
-    /** Decides the obligations where the speculation has not proved all, with the cheap searches for runs. */
-    private Map<Obligation, Decision> decide(
-            Optional<Proofs> begun, Optional<Map<Obligation, Decision>> attempted, RunSearches<P> runs) {
-        Proofs anew = context.proofs(context.prover);
-        boolean passesSmallGroups =
-                begun.isEmpty() ? runs.broken().isEmpty() && anew.refuted().isEmpty() : attempted.isPresent();
-        if (passesSmallGroups) {
-            runs.beforeLongProofs();
+    /** The verdicts from the stated invariants. The advice comes first, since it can make the costly searches needless. */
+    private Verdicts withAdvice(Map<ProofObligation, Decision> decided, RunSearches<P> runs) {
+        if (runs.isUndecided() && adviseEarly(decided)) {
+            return asStated(decided, runs, List.of("the claims are true: adding the inferred invariants proves them"));
         }
-        // the speculation counts only if it has done just what would have been done after these runs
-        Optional<Proofs> counted =
-                begun.filter(any -> attempted.isEmpty() || runs.broken().isEmpty());
-        Proofs proofs = counted.orElse(anew);
-        Map<Obligation, Decision> decided = counted.flatMap(any -> attempted).orElseGet(() -> {
-            runs.beforeProofs(context.obligations, proofs.refuted(), proofs::remainder);
-            return proofs.decide(runs.broken().keySet());
-        });
-        context.tellAll(decided);
-        runs.afterProofs(failed(decided, context.options), proofs::remainder);
-        return decided;
+        runs.last(() -> false);
+        return asStated(decided, runs, runs.notes());
+    }
+
+    private Verdicts asStated(Map<ProofObligation, Decision> decided, RunSearches<P> runs, List<String> notes) {
+        return new SideTasks<>(context, decided, runs.broken().isEmpty() && areProved(decided))
+                .verdicts(runs, claims -> advised(claims, decided), notes);
     }
 
     /** Advises while no run breaks a claim, and returns whether that has shown that none can. */
-    private boolean adviseEarly(Map<Obligation, Decision> decided) {
+    private boolean adviseEarly(Map<ProofObligation, Decision> decided) {
         if (context.options.quick() || context.scheduler.isCancelled()) {
             return false;
         }
@@ -140,28 +163,28 @@ final class Verification<P extends RoundProcess<?, ?>> {
         return begun.lacksOnlyInvariants();
     }
 
-    private static Advice advice(Context<?> context, List<ClaimReport> claims, Map<Obligation, Decision> decided) {
-        Map<Obligation, Outcome> outcomes = new LinkedHashMap<>();
+    private static Advice advice(Context<?> context, List<ClaimReport> claims, Map<ProofObligation, Decision> decided) {
+        Map<ProofObligation, Outcome> outcomes = new LinkedHashMap<>();
         decided.forEach((obligation, decision) -> decision.outcome()
                 .filter(any -> !decision.isProved())
                 .ifPresent(outcome -> outcomes.put(obligation, outcome)));
         return new Advice(claims, context, outcomes);
     }
 
-    private List<ClaimReport> advised(List<ClaimReport> claims, Map<Obligation, Decision> decided) {
+    private List<ClaimReport> advised(List<ClaimReport> claims, Map<ProofObligation, Decision> decided) {
         return earlyAdvice
                 .filter(it -> it.fits(claims))
                 .orElseGet(() -> advice(context, claims, decided))
                 .advised(claims);
     }
 
-    static boolean areProved(Map<Obligation, Decision> decided) {
+    static boolean areProved(Map<ProofObligation, Decision> decided) {
         return decided.values().stream().allMatch(Decision::isProved);
     }
 
     /** The obligations whose proof failed or that have a counterexample; they suggest that a run breaks a claim. */
-    static Map<Obligation, ObligationReport> failed(Map<Obligation, Decision> decided, Options options) {
-        Map<Obligation, ObligationReport> failed = new LinkedHashMap<>();
+    static Map<ProofObligation, ObligationReport> failed(Map<ProofObligation, Decision> decided, Options options) {
+        Map<ProofObligation, ObligationReport> failed = new LinkedHashMap<>();
         decided.forEach((obligation, decision) -> failed.put(obligation, decision.report()));
         failed.values()
                 .removeIf(each ->

@@ -3,7 +3,7 @@ package dev.earshot.verifier.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.earshot.specs.HeardOfSets;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Accounting;
@@ -266,8 +266,8 @@ final class SarifReport {
             if (!report.rounds().isEmpty()) {
                 RoundReport round = report.rounds()
                         .get(trace.protocol()
-                                .map(it -> RoundOrder.of(it.rounds()))
-                                .orElse(RoundOrder.of(report.rounds()))
+                                .map(it -> it.roundOrder())
+                                .orElse(new RoundOrder(0, report.rounds().size()))
                                 .place(first + r));
                 where = round.where();
                 name = " (" + round.name() + ")";

@@ -43,7 +43,7 @@ final class TextReport {
             text.append(causes.explanations(replays)).append('\n');
         }
         verdicts(report, causes).forEach(line -> text.append(line).append('\n'));
-        List<String> notes = new ArrayList<>(ReportNotes.forAuthors(report.notes()));
+        List<String> notes = new ArrayList<>(ReportNotes.of(report.notes()).forAuthors());
         if (causes.explained().size() < causes.causes().size()
                 || causes.causes().stream()
                         .anyMatch(cause -> Explanation.findings(report, cause, Replays.none())

@@ -14,10 +14,10 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.routine.Estimate.Origin;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -40,8 +40,8 @@ final class Arithmetic {
 
     private record Stated(int round, Term atom) {}
 
-    private final TransitionSystem system;
-    private final List<StatedClaim> invariants;
+    private final RoundSystem system;
+    private final List<GuidedClaim> invariants;
     private final Symbols symbols;
     private final Map<Function, Cell> cells = new HashMap<>();
     private final Set<Function> changing = new HashSet<>();
@@ -52,7 +52,7 @@ final class Arithmetic {
     private int steps;
 
     /** @param isTaken which invariants are taken to be true */
-    Arithmetic(TransitionSystem system, Predicate<StatedClaim> isTaken) {
+    Arithmetic(RoundSystem system, Predicate<GuidedClaim> isTaken) {
         this.system = system;
         this.invariants = Stream.concat(system.presence().stream(), system.claims().stream())
                 .filter(claim -> claim.isInvariant() && isTaken.test(claim))
@@ -72,7 +72,7 @@ final class Arithmetic {
         more.forEach(cell -> cells.put(cell.function(), cell));
     }
 
-    TransitionSystem system() {
+    RoundSystem system() {
         return system;
     }
 
@@ -116,7 +116,7 @@ final class Arithmetic {
                         .given()
                         .forEach(it -> found.addAll(factsOn(atom, GivenInputs.overInputs(system, it.formula()))));
             }
-            for (StatedClaim claim : round == INIT ? List.<StatedClaim>of() : invariants) {
+            for (GuidedClaim claim : round == INIT ? List.<GuidedClaim>of() : invariants) {
                 if (found.addAll(
                         claim.at(round).map(at -> factsOn(atom, at.formula())).orElse(List.of()))) {
                     consulted.add(claim.name());

@@ -7,9 +7,8 @@ import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.routine.Estimate.Origin;
 import dev.earshot.verifier.routine.Estimator.Policy;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +58,7 @@ final class BoundAnalysis {
 
     /** @param integers cells of the state, with all that their values depend on */
     BoundAnalysis(Arithmetic arithmetic, Policy policy, List<Cell> integers) {
-        TransitionSystem system = arithmetic.system();
+        RoundSystem system = arithmetic.system();
         this.arithmetic = arithmetic;
         this.policy = policy;
         this.rounds = system.rounds().size();
@@ -117,7 +116,7 @@ final class BoundAnalysis {
             written(estimator, round, side)
                     .ifPresent(estimate -> after.put(side, estimate.map(form -> stored(side, round, form))));
         }
-        Map<Side, Estimate> next = bounds.get(Places.of(arithmetic.system()).place(round + 1));
+        Map<Side, Estimate> next = bounds.get(arithmetic.system().places().place(round + 1));
         after.forEach((side, estimate) -> {
             Estimate before = next.get(side);
             Estimate now = clamped(side, before == null ? estimate : before.max(estimate));

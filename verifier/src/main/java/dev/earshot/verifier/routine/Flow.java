@@ -7,8 +7,8 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +26,7 @@ final class Flow {
 
     private final Map<Function, List<Term>> updates = new HashMap<>();
 
-    Flow(TransitionSystem system) {
+    Flow(RoundSystem system) {
         for (RoundRelation round : system.rounds()) {
             for (MailboxOperator operator : round.operators()) {
                 add(meanings, operator.function(), operator.key());

@@ -13,11 +13,12 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,7 +36,7 @@ final class GivenInputs {
     private GivenInputs() {}
 
     /** The system in which {@code init} must stay within its types only for the inputs that are given. */
-    static TransitionSystem assumed(Protocol<?> protocol, TransitionSystem system) {
+    static RoundSystem assumed(Protocol<?> protocol, RoundSystem system) {
         InitialState initial = system.initial();
         List<Function> inputs = initial.input().map(Layout::functions).orElse(List.of());
         if (protocol.spec().given().isEmpty()
@@ -50,7 +51,7 @@ final class GivenInputs {
         List<Definedness> defined = initial.defined().stream()
                 .map(each -> isRelaxed(each, inputs) ? each.with(Terms.implies(given, each.condition())) : each)
                 .toList();
-        return new TransitionSystem(
+        return new RoundSystem(
                 system.name(),
                 system.variables(),
                 system.parameters(),
@@ -67,7 +68,8 @@ final class GivenInputs {
                 system.assumptions(),
                 system.enforced(),
                 system.claims(),
-                system.terminations());
+                system.terminations(),
+                system.sequencing());
     }
 
     /**
@@ -75,12 +77,12 @@ final class GivenInputs {
      * until one is false, so each counts only where those up to it are sure not to fail. Their obligations show
      * that as long as all earlier conditions are exact.
      */
-    private static List<Term> reliable(TransitionSystem system, Set<Function> exact) {
+    private static List<Term> reliable(RoundSystem system, Set<Function> exact) {
         List<Term> reliable = new ArrayList<>();
         Predicate<Term> isExact = term -> exact.containsAll(fields(term));
         boolean followsExact = true;
         List<Term> safe = new ArrayList<>();
-        for (StatedClaim constraint : system.constraints()) {
+        for (GuidedClaim constraint : system.constraints()) {
             StatedClaim.At at = constraint.at().get(0);
             List<Term> defined = at.defined().stream().map(Definedness::closed).toList();
             if (!defined.stream().allMatch(isExact)) {
@@ -100,7 +102,7 @@ final class GivenInputs {
     }
 
     /** A formula about the initial state, as one about the inputs. */
-    static Term overInputs(TransitionSystem system, Term formula) {
+    static Term overInputs(RoundSystem system, Term formula) {
         return Flow.updated(formula, system.initial().updates(), Tense.INITIAL);
     }
 

@@ -8,11 +8,12 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.routine.Estimator.Policy;
 import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class Guesses {
     private Guesses() {}
 
     /** The references that {@code init} does not leave null. */
-    static List<Cell> initiallySet(TransitionSystem system, List<Cell> cells) {
+    static List<Cell> initiallySet(RoundSystem system, List<Cell> cells) {
         return cells.stream()
                 .filter(cell -> !cell.isInteger())
                 .filter(cell -> Tautology.isFound(
@@ -52,7 +53,7 @@ final class Guesses {
     }
 
     /** That these references are never null. */
-    static List<Guess> neverNull(TransitionSystem system, List<Cell> references) {
+    static List<Guess> neverNull(RoundSystem system, List<Cell> references) {
         Flow flow = new Flow(system);
         return references.stream()
                 .map(cell -> new Guess(
@@ -69,7 +70,7 @@ final class Guesses {
     }
 
     /** The bounds that the analysis finds for these integers, where they say more than the types. */
-    static List<Guess> bounds(TransitionSystem system, List<Cell> integers, Policy policy) {
+    static List<Guess> bounds(RoundSystem system, List<Cell> integers, Policy policy) {
         Arithmetic arithmetic = new Arithmetic(system, invariant -> true);
         BoundAnalysis analysis = new BoundAnalysis(arithmetic, policy, integers);
         List<Guess> guesses = new ArrayList<>();
@@ -116,25 +117,25 @@ final class Guesses {
     }
 
     /** An invariant for each cell, with the guesses that it states. */
-    static Map<StatedClaim, List<Guess>> stated(TransitionSystem system, Collection<Guess> guesses) {
+    static Map<GuidedClaim, List<Guess>> stated(RoundSystem system, Collection<Guess> guesses) {
         Map<Cell, List<Guess>> byCell =
                 guesses.stream().collect(Collectors.groupingBy(Guess::cell, LinkedHashMap::new, Collectors.toList()));
         Set<String> taken = FoundNames.taken(system);
         CodePlace code = system.rounds().get(0).where();
-        Map<StatedClaim, List<Guess>> claims = new LinkedHashMap<>();
+        Map<GuidedClaim, List<Guess>> claims = new LinkedHashMap<>();
         byCell.forEach((cell, own) -> {
             List<StatedClaim.At> at = IntStream.range(0, system.rounds().size())
                     .mapToObj(round -> new StatedClaim.At(round, formula(cell, own, round), List.of()))
                     .toList();
             Guidance guidance = new Guidance(false, Optional.of(own.get(0).using()), List.of(), List.of());
             CodePlace where = new CodePlace(code.file(), 0, code.packageName());
-            claims.put(new StatedClaim(StatedClaim.Kind.INVARIANT, name(cell, own, taken), where, at, guidance), own);
+            claims.put(new GuidedClaim(StatedClaim.Kind.INVARIANT, name(cell, own, taken), where, at, guidance), own);
         });
         return claims;
     }
 
     /** Whether an invariant that the author did not state is one of the bounds. */
-    static boolean isBound(StatedClaim found) {
+    static boolean isBound(GuidedClaim found) {
         return found.guidance().using().isPresent()
                 && found.at().stream().noneMatch(at -> Survivors.countsAlive(at.formula()))
                 && found.at().stream()

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.Tense;
 import java.util.HashMap;
 import java.util.List;
@@ -22,9 +23,9 @@ import java.util.Set;
  *
  * @param functions those that the operation and the path to it read
  */
-record Need(Obligation obligation, Set<Function> functions) {
+record Need(ProofObligation obligation, Set<Function> functions) {
     /** The obligations of a kind that read one of the cells. */
-    static List<Need> reading(List<Cell> cells, Obligation.Kind kind, List<Obligation> obligations, Flow flow) {
+    static List<Need> reading(List<Cell> cells, Obligation.Kind kind, List<ProofObligation> obligations, Flow flow) {
         return obligations.stream()
                 .filter(each -> each.kind() == kind && !each.alternatives().isEmpty() && !cells.isEmpty())
                 .map(each -> new Need(each, flow.read(withoutTypes(each, cells))))
@@ -40,7 +41,7 @@ record Need(Obligation obligation, Set<Function> functions) {
     }
 
     /** The goal without the comparisons that the types decide. One about overflow has them for every field. */
-    private static Term withoutTypes(Obligation obligation, List<Cell> cells) {
+    private static Term withoutTypes(ProofObligation obligation, List<Cell> cells) {
         Map<Object, IntegerRange> types = new HashMap<>();
         for (Cell cell : cells) {
             for (Tense moment : Tense.values()) {

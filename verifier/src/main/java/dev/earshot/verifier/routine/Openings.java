@@ -1,17 +1,17 @@
 package dev.earshot.verifier.routine;
 
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Presence;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
@@ -25,11 +25,11 @@ final class Openings {
     private Openings() {}
 
     /** The system with them, under other names than those claimed. */
-    static TransitionSystem added(Protocol<?> protocol, TransitionSystem system, Set<String> claimed) {
-        if (Places.of(system).opening() == 0) {
+    static RoundSystem added(Protocol<?> protocol, RoundSystem system, Set<String> claimed) {
+        if (system.places().opening() == 0) {
             return system;
         }
-        List<StatedClaim> found = new ArrayList<>(List.of(atStart(system)));
+        List<GuidedClaim> found = new ArrayList<>(List.of(atStart(system)));
         Inside.whole(protocol)
                 .all()
                 .filter(part -> part.start() > 0 && !part.isSequence())
@@ -44,7 +44,7 @@ final class Openings {
     }
 
     /** No round leads back to the first opening round. */
-    private static StatedClaim atStart(TransitionSystem system) {
+    private static GuidedClaim atStart(RoundSystem system) {
         List<Term> equal = new ArrayList<>();
         for (Layout.Update update : system.initial().updates()) {
             List<Term> at = List.copyOf(update.arguments());
@@ -57,7 +57,7 @@ final class Openings {
             Var p = Var.fresh("p", Sort.PID);
             equal.add(Terms.forAll(p, Terms.apply(Vocabulary.ALIVE, p)));
         }
-        return new StatedClaim(
+        return new GuidedClaim(
                 StatedClaim.Kind.INVARIANT_SINCE_START,
                 "the opening starts in the initial state",
                 system.rounds().get(0).where(),

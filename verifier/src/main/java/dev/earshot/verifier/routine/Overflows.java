@@ -8,12 +8,13 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.routine.Estimate.Origin;
 import dev.earshot.verifier.routine.Estimator.Policy;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,14 +40,14 @@ public final class Overflows {
     /** A sum that is positive exactly where the operation overflows, with a bound on it. */
     private record Excess(Sum sum, Estimate estimate) {}
 
-    private final TransitionSystem system;
-    private final Obligation obligation;
+    private final RoundSystem system;
+    private final ProofObligation obligation;
     private final Symbols symbols;
     private final Flow flow;
     private final List<Cell> integers;
     private final BoundAnalysis analysis;
 
-    private Overflows(TransitionSystem system, Obligation obligation) {
+    private Overflows(RoundSystem system, ProofObligation obligation) {
         // a bound that was found would hide why it is no smaller
         Arithmetic arithmetic = new Arithmetic(system, it -> !(system.presence().contains(it) && Guesses.isBound(it)));
         List<Cell> all = Cell.ofState(system).stream().filter(Cell::isInteger).toList();
@@ -59,7 +60,7 @@ public final class Overflows {
     }
 
     /** The explanation of an obligation of kind {@code IN_RANGE} that is not proved. */
-    public static Explanation explained(TransitionSystem system, Obligation obligation) {
+    public static Explanation explained(RoundSystem system, ProofObligation obligation) {
         return DeepStack.call(() -> new Overflows(system, obligation).explanation());
     }
 

@@ -5,12 +5,13 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.routine.Estimator.Policy;
 import dev.earshot.verifier.session.RecordInvariants;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,18 +32,18 @@ public final class RoutineInvariants {
      * @param name starts the ids of its guesses
      * @param guesses for the system with what earlier stages have added
      */
-    private record Stage(String name, List<Need> needs, Function<TransitionSystem, List<Guess>> guesses) {}
+    private record Stage(String name, List<Need> needs, Function<RoundSystem, List<Guess>> guesses) {}
 
-    private final TransitionSystem system;
-    private final List<StatedClaim> ofConstructors;
-    private final List<StatedClaim> ofSurvivors;
+    private final RoundSystem system;
+    private final List<GuidedClaim> ofConstructors;
+    private final List<GuidedClaim> ofSurvivors;
     private final List<Guess> ofSentinels;
     private final List<Stage> stages = new ArrayList<>();
 
     /** The names of the author's claims, also of those that are not asked for. */
     private final Set<String> claimed;
 
-    private RoutineInvariants(TransitionSystem system, List<StatedClaim> ofConstructors, Set<String> claimed) {
+    private RoutineInvariants(RoundSystem system, List<GuidedClaim> ofConstructors, Set<String> claimed) {
         this.system = system;
         this.claimed = claimed;
         Set<String> taken = taken(system);
@@ -56,7 +57,7 @@ public final class RoutineInvariants {
             return;
         }
         Flow flow = new Flow(system);
-        List<Obligation> operations = Obligations.ofOperations(system);
+        List<ProofObligation> operations = Obligations.ofOperations(system);
         List<Need> ofNull = Need.reading(references, Obligation.Kind.DEFINED, operations, flow);
         stages.add(new Stage(Guesses.NOT_NULL, ofNull, known -> Guesses.neverNull(known, references)));
         List<Need> ofRange = Need.reading(integers, Obligation.Kind.IN_RANGE, operations, flow);
@@ -74,24 +75,24 @@ public final class RoutineInvariants {
     }
 
     /** Prepares the search for a system that was read of the protocol. It needs no solver. */
-    public static RoutineInvariants of(Reader reader, Protocol<?> protocol, TransitionSystem system) {
+    public static RoutineInvariants of(Reader reader, Protocol<?> protocol, RoundSystem system) {
         Set<String> claimed = new HashSet<>();
         protocol.spec().claims().forEach(claim -> claimed.add(claim.name()));
         protocol.spec().terminations().forEach(chain -> claimed.add(chain.name()));
         return DeepStack.call(() -> new RoutineInvariants(
                 Openings.added(protocol, GivenInputs.assumed(protocol, system), claimed),
-                reader.guesses(protocol, system),
+                GuidedClaim.models(reader.guesses(protocol, system.view())),
                 claimed));
     }
 
     /** The system with the invariants that are {@link #chosen}. */
-    public static TransitionSystem added(Reader reader, Protocol<?> protocol, TransitionSystem system, Prover prover) {
+    public static RoundSystem added(Reader reader, Protocol<?> protocol, RoundSystem system, Prover prover) {
         RoutineInvariants routine = of(reader, protocol, system);
         return routine.with(routine.chosen(prover));
     }
 
     /** What a report says of the proofs against overflow, if there are any: what they rest on, and what was added. */
-    public static List<String> notes(TransitionSystem system) {
+    public static List<String> notes(RoundSystem system) {
         List<String> bounds = system.presence().stream()
                 .filter(Guesses::isBound)
                 .map(claim -> "\"" + claim.name() + "\"")
@@ -105,12 +106,12 @@ public final class RoutineInvariants {
     }
 
     /** The system without additions. The choice depends on this, on {@link #guesses} and on the prover's settings. */
-    public TransitionSystem system() {
+    public RoundSystem system() {
         return system;
     }
 
     /** What the constructors of records suggest. */
-    public List<StatedClaim> guesses() {
+    public List<GuidedClaim> guesses() {
         return ofConstructors;
     }
 
@@ -125,7 +126,7 @@ public final class RoutineInvariants {
     }
 
     private List<String> choose(Prover prover) {
-        TransitionSystem known = RecordInvariants.added(system, ofConstructors, prover);
+        RoundSystem known = RecordInvariants.added(system, ofConstructors, prover);
         List<String> chosen = new ArrayList<>();
         ofConstructors.stream().filter(known.presence()::contains).forEach(guess -> chosen.add(guess.name()));
         for (Guess guess : ofSentinels) {
@@ -145,7 +146,7 @@ public final class RoutineInvariants {
                 selection = new Selection(known, prover);
             }
         }
-        for (StatedClaim guess : ofSurvivors) {
+        for (GuidedClaim guess : ofSurvivors) {
             if (Survivors.helps(known, guess, prover)) {
                 chosen.add(guess.name());
                 known = known.withFound(List.of(guess));
@@ -155,12 +156,12 @@ public final class RoutineInvariants {
     }
 
     /** The system with what was chosen. It needs no solver. */
-    public TransitionSystem with(List<String> chosen) {
+    public RoundSystem with(List<String> chosen) {
         return chosen.isEmpty() ? system : DeepStack.call(() -> replayed(chosen));
     }
 
-    private TransitionSystem replayed(List<String> chosen) {
-        TransitionSystem known = system.withFound(ofConstructors.stream()
+    private RoundSystem replayed(List<String> chosen) {
+        RoundSystem known = system.withFound(ofConstructors.stream()
                 .filter(guess -> chosen.contains(guess.name()))
                 .toList());
         for (Guess guess : ofSentinels) {
@@ -180,12 +181,12 @@ public final class RoutineInvariants {
                 .toList());
     }
 
-    private TransitionSystem withGuesses(TransitionSystem known, List<Guess> guesses) {
+    private RoundSystem withGuesses(RoundSystem known, List<Guess> guesses) {
         return known.withFound(
                 FoundNames.apart(List.copyOf(Guesses.stated(known, guesses).keySet()), taken(known)));
     }
 
-    private Set<String> taken(TransitionSystem known) {
+    private Set<String> taken(RoundSystem known) {
         Set<String> taken = FoundNames.taken(known);
         taken.addAll(claimed);
         return taken;

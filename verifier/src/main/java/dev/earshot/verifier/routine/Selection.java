@@ -10,13 +10,12 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,17 +30,17 @@ import java.util.stream.Collectors;
 
 /** Selects the guesses that close open obligations and are proved to be invariants. Every proof gets only short attempts. */
 final class Selection {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Prover prover;
     private final Set<String> stated;
-    private final Map<String, Obligation> operations = new HashMap<>();
+    private final Map<String, ProofObligation> operations = new HashMap<>();
     private final Map<Sequent, Boolean> tried = new HashMap<>();
 
-    Selection(TransitionSystem system, Prover prover) {
+    Selection(RoundSystem system, Prover prover) {
         this.system = system;
         this.prover = prover;
         Obligations.ofOperations(system).forEach(each -> operations.put(each.name(), each));
-        this.stated = system.claims().stream().map(StatedClaim::name).collect(Collectors.toSet());
+        this.stated = system.claims().stream().map(GuidedClaim::name).collect(Collectors.toSet());
     }
 
     /** Those that are not proved without more invariants, as obligations of this system. */
@@ -54,7 +53,7 @@ final class Selection {
     }
 
     /** Whether the obligation is proved if these guesses are true. */
-    private boolean closes(List<Guess> guesses, Obligation obligation) {
+    private boolean closes(List<Guess> guesses, ProofObligation obligation) {
         Sequent sequent = obligation.alternatives().get(0);
         List<Labelled> all = new ArrayList<>(sequent.hypotheses());
         int round = obligation.round();
@@ -64,7 +63,7 @@ final class Selection {
             all.add(new Labelled(guess.id(), Guesses.formula(guess.cell(), List.of(guess), round)));
             if (isStep) {
                 Term next = Guesses.formula(
-                        guess.cell(), List.of(guess), Places.of(system).place(round + 1));
+                        guess.cell(), List.of(guess), system.places().place(round + 1));
                 all.add(new Labelled(guess.id() + ", after", system.after(round, next)));
             }
         }
@@ -128,8 +127,8 @@ final class Selection {
 
     /** The guesses whose invariants have an obligation that is not proved, given all of them. */
     Set<Guess> unproved(List<Guess> guesses) {
-        Map<StatedClaim, List<Guess>> claims = Guesses.stated(system, guesses);
-        List<Obligation> obligations = Obligations.of(system.withFound(List.copyOf(claims.keySet())));
+        Map<GuidedClaim, List<Guess>> claims = Guesses.stated(system, guesses);
+        List<ProofObligation> obligations = Obligations.of(system.withFound(List.copyOf(claims.keySet())));
         Set<Guess> unproved = new LinkedHashSet<>();
         claims.forEach((claim, own) -> {
             if (!obligations.stream()

@@ -10,8 +10,8 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ import java.util.Set;
 final class Sentinels {
     private Sentinels() {}
 
-    static List<Guess> guesses(TransitionSystem system, List<Cell> integers) {
+    static List<Guess> guesses(RoundSystem system, List<Cell> integers) {
         Map<String, Guess> guesses = new LinkedHashMap<>();
         for (RoundRelation round : system.rounds()) {
             for (MailboxOperator operator : round.operators()) {

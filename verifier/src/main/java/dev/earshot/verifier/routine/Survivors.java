@@ -12,11 +12,13 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +35,9 @@ final class Survivors {
     private Survivors() {}
 
     /** For each such assumption, the number that it asks for; none if a stated invariant bounds that number. */
-    static List<StatedClaim> guesses(TransitionSystem system) {
+    static List<GuidedClaim> guesses(RoundSystem system) {
         boolean isStated = system.claims().stream()
-                .filter(StatedClaim::isInvariant)
+                .filter(GuidedClaim::isInvariant)
                 .flatMap(invariant -> invariant.at().stream())
                 .flatMap(at -> conjuncts(at.formula()))
                 .anyMatch(Survivors::boundsAlive);
@@ -47,7 +49,7 @@ final class Survivors {
     }
 
     /** What is left of the assumption if no message is lost or altered. */
-    private static Optional<StatedClaim> guess(TransitionSystem system, StatedClaim assumption) {
+    private static Optional<GuidedClaim> guess(RoundSystem system, GuidedClaim assumption) {
         List<Term> counts = assumption.at().stream()
                 .limit(1)
                 .flatMap(at -> conjuncts(at.formula()))
@@ -66,7 +68,7 @@ final class Survivors {
         List<StatedClaim.At> always = IntStream.range(0, system.rounds().size())
                 .mapToObj(round -> new StatedClaim.At(round, Terms.and(counts), List.of()))
                 .toList();
-        return Optional.of(new StatedClaim(
+        return Optional.of(new GuidedClaim(
                 StatedClaim.Kind.INVARIANT,
                 "enough are alive for " + assumption.name(),
                 assumption.where(),
@@ -98,7 +100,7 @@ final class Survivors {
     }
 
     /** Whether the assumptions are not shown to be possible without the guess, and the guess is proved. */
-    static boolean helps(TransitionSystem system, StatedClaim guess, Prover prover) {
+    static boolean helps(RoundSystem system, GuidedClaim guess, Prover prover) {
         return !Obligations.of(system).stream()
                         .filter(each -> each.kind() == Obligation.Kind.POSSIBLE
                                 && system.assumptions().stream()
@@ -112,7 +114,7 @@ final class Survivors {
                                         prover.searched(List.of(sequent), 1).get(0), Prover.Patience.GLANCE)));
     }
 
-    private static boolean isProved(Obligation obligation, Function<Sequent, Outcome> attempt) {
+    private static boolean isProved(ProofObligation obligation, Function<Sequent, Outcome> attempt) {
         return obligation.alternatives().stream()
                 .filter(sequent -> Obligations.smallestGroup(sequent) == 1)
                 .anyMatch(sequent -> attempt.apply(sequent) instanceof Outcome.Proved);

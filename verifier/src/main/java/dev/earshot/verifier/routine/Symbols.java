@@ -5,8 +5,7 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -41,10 +40,10 @@ final class Symbols {
     /** Symbol i has the factor i + 1 of an {@link Affine}. */
     private final List<Symbol> symbols = new ArrayList<>();
 
-    Symbols(TransitionSystem system) {
+    Symbols(RoundSystem system) {
         List<Fact> stated = new ArrayList<>();
         new Premises(system).constraints().forEach(each -> stated.addAll(Fact.of(each.formula(), List.of())));
-        long phases = (Limits.ROUNDS - 1L) / Places.of(system).perPhase();
+        long phases = (Limits.ROUNDS - 1L) / system.places().perPhase();
         symbols.add(new Symbol(Vocabulary.PHASE, Optional.of(BigInteger.ZERO), BigInteger.valueOf(phases)));
         symbols.add(constrained(Function.N, Limits.PROCESSES, stated));
         system.parameters().forEach(parameter -> symbols.add(constrained(parameter, Limits.PARAMETER, stated)));

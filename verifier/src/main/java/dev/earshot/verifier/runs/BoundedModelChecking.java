@@ -14,9 +14,10 @@ import dev.earshot.verifier.counterexample.Runs;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.JavaValues;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
     private final Findings findings;
     private final Protocol<P> protocol;
     private final Counterexamples.Loader<P> loader;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Runs runs;
     private final Map<String, String> unscheduled = new HashMap<>();
 
@@ -55,7 +56,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
             Findings findings,
             Protocol<P> protocol,
             Counterexamples.Loader<P> loader,
-            TransitionSystem system) {
+            RoundSystem system) {
         this.prover = prover;
         this.findings = findings;
         this.protocol = protocol;
@@ -114,7 +115,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         return new Coverage(sweep.spent, sweep.cutAt, List.copyOf(sweep.limits));
     }
 
-    private static List<StatedClaim> named(List<StatedClaim> all, Set<String> names) {
+    private static List<GuidedClaim> named(List<GuidedClaim> all, Set<String> names) {
         return all.stream().filter(claim -> names.contains(claim.name())).toList();
     }
 
@@ -193,10 +194,10 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
     }
 
     /** The claims about states and those about steps need a formula each. */
-    private long searchBoth(List<StatedClaim> claims, int n, int rounds, BiConsumer<String, Trace> told) {
+    private long searchBoth(List<GuidedClaim> claims, int n, int rounds, BiConsumer<String, Trace> told) {
         long effort = 0;
         for (boolean steps : new boolean[] {false, true}) {
-            List<StatedClaim> some = claims.stream()
+            List<GuidedClaim> some = claims.stream()
                     .filter(claim -> (claim.kind() == StatedClaim.Kind.STEP) == steps)
                     .toList();
             effort += some.isEmpty() ? 0 : searchAny(some, n, rounds, told);
@@ -205,7 +206,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
     }
 
     /** Searches a run of this size that breaks any of the claims, and if there is one, one for each of them. */
-    private long searchAny(List<StatedClaim> claims, int n, int rounds, BiConsumer<String, Trace> told) {
+    private long searchAny(List<GuidedClaim> claims, int n, int rounds, BiConsumer<String, Trace> told) {
         Optional<Sequent> any = runs.breaking(claims, rounds);
         if (any.isEmpty()) {
             return 0;
@@ -213,7 +214,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         SearchResult search = prover.refute(any.get(), n);
         long effort = effort(search, n, rounds);
         if (search instanceof SearchResult.Found found && claims.size() == 1) {
-            StatedClaim claim = claims.get(0);
+            GuidedClaim claim = claims.get(0);
             Optional<Trace> run = executed(found, rounds, schedule -> executed(claim, schedule));
             if (run.isEmpty() && system.rounds().stream().anyMatch(Counterexamples::chooses)) {
                 SearchResult again = prover.refute(runs.choosingAsCode(any.get(), rounds), n);
@@ -224,14 +225,14 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
             }
             run.ifPresent(trace -> told.accept(claim.name(), trace));
         } else if (search instanceof SearchResult.Found) {
-            for (StatedClaim claim : claims) {
+            for (GuidedClaim claim : claims) {
                 effort += searchAny(List.of(claim), n, rounds, told);
             }
         }
         return effort;
     }
 
-    private Optional<Trace> starting(GoodRounds chain, Schedule schedule) {
+    private Optional<Trace> starting(RoundChain chain, Schedule schedule) {
         Protocol<P> instance = loader.load(schedule.parameters());
         var run = schedule.start(instance);
         schedule.rounds().forEach(run::step);
@@ -292,7 +293,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
     }
 
     /** The run as the real code does it; empty if it needs a choice that the code does not make. */
-    private Optional<Trace> executed(StatedClaim claim, Schedule schedule) {
+    private Optional<Trace> executed(GuidedClaim claim, Schedule schedule) {
         Protocol<P> instance = loader.load(schedule.parameters());
         if (claim.kind() == StatedClaim.Kind.REACHABLE) {
             return reaches(instance, claim.name(), schedule)
@@ -319,7 +320,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         throw new AssertionError("no claim \"" + name + "\" in " + instance.name());
     }
 
-    private Optional<Trace> missed(StatedClaim claim, Schedule schedule) {
+    private Optional<Trace> missed(GuidedClaim claim, Schedule schedule) {
         if (system.rounds().stream().anyMatch(Counterexamples::chooses)) {
             return Optional.empty();
         }

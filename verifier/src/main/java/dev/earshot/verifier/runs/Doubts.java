@@ -1,9 +1,10 @@
 package dev.earshot.verifier.runs;
 
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,41 +18,45 @@ import java.util.stream.Collectors;
 
 /** Which claims a run may still break, by what the proofs and the searches have shown. For one thread at a time. */
 final class Doubts {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Findings findings;
 
-    private List<Obligation> obligations = List.of();
-    private Map<Obligation, Integer> screened = Map.of();
-    private Map<Obligation, ObligationReport> failed = Map.of();
+    private List<ProofObligation> obligations = List.of();
+    private Map<ProofObligation, Integer> screened = Map.of();
+    private Map<ProofObligation, ObligationReport> failed = Map.of();
     private UnaryOperator<Set<String>> remainder = failing -> Set.of();
 
     /** The claims that are proved without the invariants that fail; empty until one of those is known. */
     private Optional<Set<String>> settled = Optional.empty();
 
-    Doubts(TransitionSystem system, Findings findings) {
+    Doubts(RoundSystem system, Findings findings) {
         this.system = system;
         this.findings = findings;
     }
 
-    void afterScreening(List<Obligation> all, Map<Obligation, Integer> refuted, UnaryOperator<Set<String>> proving) {
+    void afterScreening(
+            List<ProofObligation> all, Map<ProofObligation, Integer> refuted, UnaryOperator<Set<String>> proving) {
         obligations = all;
         screened = refuted;
         remainder = proving;
     }
 
-    void afterProofs(Map<Obligation, ObligationReport> open, UnaryOperator<Set<String>> proving) {
+    void afterProofs(Map<ProofObligation, ObligationReport> open, UnaryOperator<Set<String>> proving) {
         failed = open;
         remainder = proving;
     }
 
     /** The obligations that have a counterexample, or whose proof failed. */
-    Map<Obligation, ObligationReport> failed() {
+    Map<ProofObligation, ObligationReport> failed() {
         return failed;
     }
 
     /** The claims of some of those. */
-    Set<String> failing(Predicate<Obligation> which) {
-        return failed.keySet().stream().filter(which).map(Obligation::claim).collect(Collectors.toSet());
+    Set<String> failing(Predicate<ProofObligation> which) {
+        return failed.keySet().stream()
+                .filter(which)
+                .map(ProofObligation::claim)
+                .collect(Collectors.toSet());
     }
 
     /** Whether a run may explain a failure; none shows that a condition is impossible, or not enforced. */
@@ -61,11 +66,11 @@ final class Doubts {
 
     /** The claims of the obligations that have a counterexample in a small group. */
     Set<String> screened() {
-        return screened.keySet().stream().map(Obligation::claim).collect(Collectors.toSet());
+        return screened.keySet().stream().map(ProofObligation::claim).collect(Collectors.toSet());
     }
 
     /** The fewest processes in a counterexample to one of these obligations. */
-    OptionalInt suspect(Predicate<Obligation> which) {
+    OptionalInt suspect(Predicate<ProofObligation> which) {
         return screened.entrySet().stream()
                 .filter(entry -> which.test(entry.getKey()))
                 .mapToInt(Map.Entry::getValue)
@@ -76,7 +81,7 @@ final class Doubts {
     boolean isShaken() {
         Set<String> failing = screened();
         return obligations.stream()
-                .filter(Obligation::isFoundation)
+                .filter(ProofObligation::isFoundation)
                 .anyMatch(each ->
                         failing.contains(each.claim()) || findings.broken().containsKey(each.claim()));
     }
@@ -98,14 +103,14 @@ final class Doubts {
     }
 
     /** The names of those of these claims that a run may break, in the order stated. */
-    Set<String> open(Predicate<StatedClaim> which) {
+    Set<String> open(Predicate<GuidedClaim> which) {
         return named(claim -> claim.kind() != StatedClaim.Kind.REACHABLE && isOpen(claim.name()) && which.test(claim));
     }
 
-    Set<String> named(Predicate<StatedClaim> which) {
+    Set<String> named(Predicate<GuidedClaim> which) {
         return system.claims().stream()
                 .filter(which)
-                .map(StatedClaim::name)
+                .map(GuidedClaim::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

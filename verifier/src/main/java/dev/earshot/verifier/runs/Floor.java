@@ -3,6 +3,8 @@ package dev.earshot.verifier.runs;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -16,7 +18,7 @@ final class Floor {
     private Floor() {}
 
     /** The smallest n to be searched; absent if no run can break the claim, or reach what is to be reached. */
-    static OptionalInt of(StatedClaim claim, Map<Obligation, ObligationReport> decided) {
+    static OptionalInt of(GuidedClaim claim, Map<ProofObligation, ObligationReport> decided) {
         if (claim.kind() == StatedClaim.Kind.REACHABLE) {
             return OptionalInt.of(1);
         }
@@ -24,19 +26,20 @@ final class Floor {
     }
 
     /** The smallest n to be searched for any claim; absent if no obligation fails. */
-    static OptionalInt ofAll(Map<Obligation, ObligationReport> decided) {
+    static OptionalInt ofAll(Map<ProofObligation, ObligationReport> decided) {
         return smallest(decided, obligation -> true);
     }
 
     /** The smallest n to be searched for runs that die of an operation; absent if none can. */
-    static OptionalInt ofDefinedness(Map<Obligation, ObligationReport> decided) {
+    static OptionalInt ofDefinedness(Map<ProofObligation, ObligationReport> decided) {
         return smallest(decided, obligation -> obligation.kind() == Obligation.Kind.DEFINED)
                         .isEmpty()
                 ? OptionalInt.empty()
-                : smallest(decided, Obligation::isFoundation);
+                : smallest(decided, ProofObligation::isFoundation);
     }
 
-    private static OptionalInt smallest(Map<Obligation, ObligationReport> decided, Predicate<Obligation> carries) {
+    private static OptionalInt smallest(
+            Map<ProofObligation, ObligationReport> decided, Predicate<ProofObligation> carries) {
         return decided.entrySet().stream()
                 .filter(entry -> carries.test(entry.getKey()))
                 .map(entry -> entry.getValue().verdict())
@@ -46,7 +49,7 @@ final class Floor {
     }
 
     /** Whether the claim may be false on runs if the obligation fails. */
-    private static boolean carries(Obligation obligation, StatedClaim claim) {
+    private static boolean carries(ProofObligation obligation, GuidedClaim claim) {
         boolean own = obligation.kind() == Obligation.Kind.FOLLOWS || obligation.kind() == Obligation.Kind.STEP;
         return obligation.isFoundation() || (own && obligation.claim().equals(claim.name()));
     }

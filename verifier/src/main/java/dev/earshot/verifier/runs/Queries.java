@@ -4,15 +4,15 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.counterexample.SampledRuns.Stage;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.runs.Engine.Coverage;
 import dev.earshot.verifier.runs.Query.Bounds;
 import dev.earshot.verifier.runs.Query.Budget;
 import dev.earshot.verifier.runs.Query.Goal;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -48,7 +48,7 @@ final class Queries {
         Coverage search(Query query);
     }
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Options options;
     private final int least;
     private final Findings findings;
@@ -64,7 +64,7 @@ final class Queries {
     private final List<String> solverLimits = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    Queries(TransitionSystem system, Options options, int least, Findings findings, Doubts doubts) {
+    Queries(RoundSystem system, Options options, int least, Findings findings, Doubts doubts) {
         this.system = system;
         this.options = options;
         this.least = least;
@@ -125,7 +125,7 @@ final class Queries {
     }
 
     void stalledTerminations(Asked engine) {
-        for (GoodRounds chain : findings.isRefuted() ? List.<GoodRounds>of() : system.terminations()) {
+        for (RoundChain chain : findings.isRefuted() ? List.<RoundChain>of() : system.terminations()) {
             doubts.suspect(each -> each.claim().equals(chain.name()))
                     .ifPresent(n -> engine.search(new Query(
                             Goal.STALL,
@@ -147,7 +147,7 @@ final class Queries {
 
     /** If invariants lack only a proof, no small run breaks what rests on them. */
     void unprovedInvariants(Asked engine) {
-        Set<String> failing = doubts.failing(Obligation::isFoundation);
+        Set<String> failing = doubts.failing(ProofObligation::isFoundation);
         if (failing.isEmpty() || doubts.isSettled()) {
             return;
         }
@@ -241,11 +241,11 @@ final class Queries {
 
     /** Fewer rounds, and then fewer processes, within one budget. Properties come first, as their runs are read first. */
     void smallerRuns(Asked engine) {
-        List<StatedClaim> claims = system.claims().stream()
+        List<GuidedClaim> claims = system.claims().stream()
                 .filter(claim -> findings.isUnminimised(claim.name()))
                 .sorted(Comparator.comparing(Queries::isHelper))
                 .toList();
-        for (StatedClaim claim : claims) {
+        for (GuidedClaim claim : claims) {
             Schedule run = runAgainst(claim.name());
             shorten(claim, solved(run.n(), run.n()).rounds(0, run.rounds().size() - 1), engine);
             Schedule shortest = runAgainst(claim.name());
@@ -314,7 +314,7 @@ final class Queries {
                 .limits());
     }
 
-    private void shorten(StatedClaim claim, Bounds bounds, Asked engine) {
+    private void shorten(GuidedClaim claim, Bounds bounds, Asked engine) {
         Budget left = Budget.of(options.runningTogether() - shortening);
         shortening += engine.search(new Query(Goal.BREAK, Set.of(claim.name()), bounds, left))
                 .effort();
@@ -364,7 +364,7 @@ final class Queries {
         return doubts.open(claim -> names.contains(claim.name()));
     }
 
-    private OptionalInt floor(StatedClaim claim) {
+    private OptionalInt floor(GuidedClaim claim) {
         return Floor.of(claim, doubts.failed());
     }
 
@@ -372,7 +372,7 @@ final class Queries {
         return Objects.requireNonNull(findings.broken().get(claim)).schedule();
     }
 
-    private static boolean isHelper(StatedClaim claim) {
+    private static boolean isHelper(GuidedClaim claim) {
         return claim.isInvariant() || claim.isLemma();
     }
 }

@@ -8,13 +8,13 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.runs.Search.Stage;
 import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     public RunSearches(
             Protocol<P> protocol,
             Instances<P> instances,
-            TransitionSystem system,
+            RoundSystem system,
             SmallestGroups groups,
             Options options,
             Prover searcher,
@@ -103,7 +103,9 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
      * @param remainder given the claims that fail, finds those that are proved all the same
      */
     public void beforeProofs(
-            List<Obligation> obligations, Map<Obligation, Integer> refuted, UnaryOperator<Set<String>> remainder) {
+            List<ProofObligation> obligations,
+            Map<ProofObligation, Integer> refuted,
+            UnaryOperator<Set<String>> remainder) {
         doubts.afterScreening(obligations, refuted, remainder);
         run(Stage.SCREENED, () -> false);
     }
@@ -114,7 +116,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
      * @param failed the obligations that have a counterexample, or whose proof failed
      * @param remainder given the claims that fail, finds those that are proved all the same
      */
-    public void afterProofs(Map<Obligation, ObligationReport> failed, UnaryOperator<Set<String>> remainder) {
+    public void afterProofs(Map<ProofObligation, ObligationReport> failed, UnaryOperator<Set<String>> remainder) {
         doubts.afterProofs(failed, remainder);
         run(Stage.UNPROVED, () -> false);
     }
@@ -138,18 +140,18 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
      *
      * @param isThorough whether the costly searches follow the cheap ones
      */
-    public Optional<Trace> reaching(StatedClaim claim, boolean isThorough) {
+    public Optional<Trace> reaching(GuidedClaim claim, boolean isThorough) {
         Optional<Trace> found = witness(Stage.REACH, claim.name());
         return isThorough ? witness(Stage.REACH_LAST, claim.name()) : found;
     }
 
     /** A run to a state from which the good rounds start. */
-    public Optional<Trace> starting(GoodRounds chain) {
+    public Optional<Trace> starting(RoundChain chain) {
         return witness(Stage.START, chain.name());
     }
 
     /** A run that satisfies the enforced condition and violates the assumption. */
-    public Optional<Trace> unenforced(StatedClaim assumption) {
+    public Optional<Trace> unenforced(GuidedClaim assumption) {
         return witness(Stage.ESCAPE, assumption.name());
     }
 

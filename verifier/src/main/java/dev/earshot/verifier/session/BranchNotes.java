@@ -9,6 +9,7 @@ import dev.earshot.verifier.transition.RoundRelation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,9 +26,9 @@ public final class BranchNotes {
 
     /** Queues the tasks. */
     public BranchNotes(Session session, Settings settings, Results results, Scheduler scheduler) {
-        this.rounds = session.system().rounds();
+        this.rounds = session.model().rounds();
         this.branches = new Branches(
-                scheduler.prover(Branches.limited(settings)), session.system(), session.groups(), settings.nMax());
+                scheduler.prover(Branches.limited(settings)), session.model(), session.groups(), settings.nMax());
         for (RoundRelation round : rounds) {
             found.add(scheduler.later(
                     "branches of " + round.name(),
@@ -37,7 +38,7 @@ public final class BranchNotes {
     }
 
     /** How many branches can be taken, and a line for each that cannot, or of which it is not known. */
-    public List<String> await() {
+    public ReportNotes await() {
         List<String> lines = new ArrayList<>();
         List<String> dead = new ArrayList<>();
         boolean isExact = true;
@@ -64,10 +65,8 @@ public final class BranchNotes {
                             + " branches of send and update can be taken from a state that satisfies the invariants");
         }
         // several branches of one line may read the same
-        return ReportNotes.joined(lines.stream()
-                .distinct()
-                .<List<String>>map(
-                        line -> dead.contains(line) ? List.of(line) : ReportNotes.onSelfChecks(List.of(line)))
-                .toList());
+        return new ReportNotes(
+                lines.stream().distinct().toList(),
+                lines.stream().filter(line -> !dead.contains(line)).collect(Collectors.toSet()));
     }
 }

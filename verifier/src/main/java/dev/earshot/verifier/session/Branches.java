@@ -11,7 +11,7 @@ import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Branch;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class Branches {
      * @param groups the smallest that the constraints allow
      * @param largest the largest n for which a state is searched, if any so small is allowed
      */
-    Branches(Prover prover, TransitionSystem system, SmallestGroups groups, int largest) {
+    Branches(Prover prover, RoundSystem system, SmallestGroups groups, int largest) {
         this.prover = prover;
         this.premises = new Premises(system);
         this.groups = groups;

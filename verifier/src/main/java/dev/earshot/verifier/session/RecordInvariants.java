@@ -8,10 +8,11 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -25,18 +26,18 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class RecordInvariants {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Prover prover;
     private final int least;
 
-    private RecordInvariants(TransitionSystem system, Prover prover) {
+    private RecordInvariants(RoundSystem system, Prover prover) {
         this.system = system;
         this.prover = prover;
         this.least = SmallestGroups.of(prover, system).least();
     }
 
     /** The system with the guesses that are inductive, if one of them excludes a counterexample; else as it is. */
-    public static TransitionSystem added(TransitionSystem system, List<StatedClaim> guesses, Prover prover) {
+    public static RoundSystem added(RoundSystem system, List<GuidedClaim> guesses, Prover prover) {
         if (guesses.isEmpty()) {
             return system;
         }
@@ -46,7 +47,7 @@ public final class RecordInvariants {
                 : system;
     }
 
-    private boolean excludeCounterexample(List<StatedClaim> guesses, Obligation obligation) {
+    private boolean excludeCounterexample(List<GuidedClaim> guesses, ProofObligation obligation) {
         if (obligation.kind() == Obligation.Kind.INITIAL
                 || obligation.alternatives().size() != 1) {
             return false;
@@ -70,19 +71,19 @@ public final class RecordInvariants {
     }
 
     /** The largest subset that is proved, with the stated invariants as premises. */
-    private TransitionSystem inductive(List<StatedClaim> guesses) {
-        List<StatedClaim> left = new ArrayList<>(guesses);
+    private RoundSystem inductive(List<GuidedClaim> guesses) {
+        List<GuidedClaim> left = new ArrayList<>(guesses);
         left.removeIf(guess -> system.stated().contains(guess.name()));
         while (true) {
-            TransitionSystem stronger = system.withFound(left);
-            List<Obligation> obligations = Obligations.of(stronger);
+            RoundSystem stronger = system.withFound(left);
+            List<ProofObligation> obligations = Obligations.of(stronger);
             if (!left.removeIf(guess -> !isProved(guess, obligations))) {
                 return stronger;
             }
         }
     }
 
-    private boolean isProved(StatedClaim guess, List<Obligation> obligations) {
+    private boolean isProved(GuidedClaim guess, List<ProofObligation> obligations) {
         return obligations.stream()
                 .filter(each -> each.claim().equals(guess.name()))
                 .allMatch(each -> prover.prove(each.alternatives().get(0), least) instanceof Outcome.Proved);

@@ -2,11 +2,12 @@ package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,21 +38,21 @@ public final class Remainder {
      * @param failing the names of the invariants that do not hold, or are not inductive
      */
     public Set<String> claims(Set<String> failing) {
-        Set<String> left = session.system().claims().stream()
-                .filter(StatedClaim::isInvariant)
-                .map(StatedClaim::name)
+        Set<String> left = session.model().claims().stream()
+                .filter(GuidedClaim::isInvariant)
+                .map(GuidedClaim::name)
                 .collect(Collectors.toSet());
         Set<String> gone = failing;
         while (left.removeAll(gone)) {
-            List<Obligation> obligations = session.obligations(left);
+            List<ProofObligation> obligations = Obligations.of(session.model().withInvariants(left));
             if (obligations.stream()
                     .anyMatch(each -> each.isFoundation() && each.alternatives().size() != 1)) {
                 return Set.of();
             }
-            Map<Obligation, SmallGroups> small = session.small(workers, obligations);
+            Map<ProofObligation, SmallGroups> small = session.screened(workers, obligations);
             gone = claims(obligations, each -> small.get(each).refuted().isPresent());
             if (gone.isEmpty()) {
-                Map<Obligation, Outcome.Proved> proved = proved(obligations, small);
+                Map<ProofObligation, Outcome.Proved> proved = proved(obligations, small);
                 gone = claims(obligations, each -> !proved.containsKey(each));
                 if (gone.isEmpty()) {
                     proved.forEach((obligation, outcome) ->
@@ -69,15 +70,16 @@ public final class Remainder {
     }
 
     /** The claims that every other rests on and of which some obligation is as told. */
-    private static Set<String> claims(List<Obligation> obligations, Predicate<Obligation> fails) {
+    private static Set<String> claims(List<ProofObligation> obligations, Predicate<ProofObligation> fails) {
         return obligations.stream()
                 .filter(each -> each.isFoundation() && fails.test(each))
-                .map(Obligation::claim)
+                .map(ProofObligation::claim)
                 .collect(Collectors.toSet());
     }
 
-    private Map<Obligation, Outcome.Proved> proved(List<Obligation> obligations, Map<Obligation, SmallGroups> small) {
-        List<Obligation> open = obligations.stream()
+    private Map<ProofObligation, Outcome.Proved> proved(
+            List<ProofObligation> obligations, Map<ProofObligation, SmallGroups> small) {
+        List<ProofObligation> open = obligations.stream()
                 .filter(each ->
                         small.containsKey(each) && small.get(each).refuted().isEmpty())
                 .toList();
@@ -85,7 +87,7 @@ public final class Remainder {
                 open,
                 each -> "without what fails: " + each.name(),
                 each -> session.prove(small.get(each), Patience.LITTLE));
-        Map<Obligation, Outcome.Proved> proved = new LinkedHashMap<>();
+        Map<ProofObligation, Outcome.Proved> proved = new LinkedHashMap<>();
         for (int i = 0; i < open.size(); i++) {
             if (outcomes.get(i) instanceof Outcome.Proved outcome) {
                 proved.put(open.get(i), outcome);
@@ -95,11 +97,11 @@ public final class Remainder {
     }
 
     /** The claims of which all obligations are proved. */
-    private static Set<String> claims(List<Obligation> obligations, Set<Obligation> proved) {
-        Set<String> claims = obligations.stream().map(Obligation::claim).collect(Collectors.toSet());
+    private static Set<String> claims(List<ProofObligation> obligations, Set<ProofObligation> proved) {
+        Set<String> claims = obligations.stream().map(ProofObligation::claim).collect(Collectors.toSet());
         obligations.stream()
                 .filter(each -> !proved.contains(each))
-                .map(Obligation::claim)
+                .map(ProofObligation::claim)
                 .forEach(claims::remove);
         return claims;
     }

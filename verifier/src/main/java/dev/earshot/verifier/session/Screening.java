@@ -3,7 +3,7 @@ package dev.earshot.verifier.session;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
@@ -32,9 +32,9 @@ import org.jspecify.annotations.NullMarked;
 public final class Screening {
     private final Prover prover;
     private final Scheduler scheduler;
-    private final Map<List<Labelled>, List<Obligation>> alike = new LinkedHashMap<>();
+    private final Map<List<Labelled>, List<ProofObligation>> alike = new LinkedHashMap<>();
     private final Memo<List<Labelled>, List<SmallGroups>> searched;
-    private final Map<Obligation, Glance> glances = new ConcurrentHashMap<>();
+    private final Map<ProofObligation, Glance> glances = new ConcurrentHashMap<>();
 
     private record Glance(ProofSearch.Goal goal, long nanos) {}
 
@@ -43,10 +43,10 @@ public final class Screening {
      *
      * @param least the smallest group that the constraints allow
      */
-    public Screening(Prover prover, Scheduler scheduler, List<Obligation> obligations, int least) {
+    public Screening(Prover prover, Scheduler scheduler, List<ProofObligation> obligations, int least) {
         this.prover = prover;
         this.scheduler = scheduler;
-        for (Obligation obligation : obligations) {
+        for (ProofObligation obligation : obligations) {
             if (obligation.alternatives().size() == 1) {
                 alike.computeIfAbsent(sequent(obligation).hypotheses(), any -> new ArrayList<>())
                         .add(obligation);
@@ -55,11 +55,11 @@ public final class Screening {
         this.searched = new Memo<>(premises -> prover.searched(sequents(premises), least));
     }
 
-    private static Sequent sequent(Obligation obligation) {
+    private static Sequent sequent(ProofObligation obligation) {
         return obligation.alternatives().get(0);
     }
 
-    private List<Obligation> having(List<Labelled> premises) {
+    private List<ProofObligation> having(List<Labelled> premises) {
         return alike.getOrDefault(premises, List.of());
     }
 
@@ -68,14 +68,14 @@ public final class Screening {
     }
 
     /** The goals that are searched together with that of an obligation, itself among them. */
-    public List<Labelled> searchedWith(Obligation obligation) {
+    public List<Labelled> searchedWith(ProofObligation obligation) {
         return sequents(sequent(obligation).hypotheses()).stream()
                 .map(Sequent::goal)
                 .toList();
     }
 
     /** The search of its small groups, which is done now unless it was. */
-    public Optional<SmallGroups> small(Obligation obligation) {
+    public Optional<SmallGroups> small(ProofObligation obligation) {
         if (obligation.alternatives().size() != 1) {
             return Optional.empty();
         }
@@ -87,15 +87,15 @@ public final class Screening {
      * By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. All that
      * have the premises of a wanted one are searched, so the result is the same whichever that is.
      */
-    public Map<Obligation, Integer> refuted(Predicate<Obligation> wanted) {
-        Map<List<Obligation>, Future<?>> tasks = new LinkedHashMap<>();
-        for (List<Obligation> group : alike.values()) {
+    public Map<ProofObligation, Integer> refuted(Predicate<ProofObligation> wanted) {
+        Map<List<ProofObligation>, Future<?>> tasks = new LinkedHashMap<>();
+        for (List<ProofObligation> group : alike.values()) {
             if (group.stream().anyMatch(wanted)) {
-                Obligation last = group.get(group.size() - 1);
+                ProofObligation last = group.get(group.size() - 1);
                 tasks.put(group, scheduler.first("small groups: " + last.name(), () -> small(last)));
             }
         }
-        Map<Obligation, Integer> refuted = new LinkedHashMap<>();
+        Map<ProofObligation, Integer> refuted = new LinkedHashMap<>();
         tasks.forEach((group, task) -> {
             Workers.result(task);
             group.forEach(
@@ -109,11 +109,11 @@ public final class Screening {
      *
      * @return false as soon as a small group has a counterexample
      */
-    public boolean passes(Predicate<Obligation> wanted) {
+    public boolean passes(Predicate<ProofObligation> wanted) {
         AtomicBoolean isRefuted = new AtomicBoolean();
         List<Future<?>> tasks = new ArrayList<>();
-        for (List<Obligation> group : alike.values()) {
-            for (Obligation obligation : group.stream().filter(wanted).toList()) {
+        for (List<ProofObligation> group : alike.values()) {
+            for (ProofObligation obligation : group.stream().filter(wanted).toList()) {
                 tasks.add(scheduler.first(obligation.name(), () -> {
                     if (!isRefuted.get()
                             && !glance(obligation)
@@ -131,7 +131,7 @@ public final class Screening {
         return !isRefuted.get();
     }
 
-    private boolean glance(Obligation obligation) {
+    private boolean glance(ProofObligation obligation) {
         long start = System.nanoTime();
         ProofSearch.Goal goal = new ProofSearch.Goal(prover, sequent(obligation));
         boolean isProved = goal.glance().isPresent();
@@ -140,14 +140,14 @@ public final class Screening {
     }
 
     /** The proof that {@link #passes} has found, as long as its small groups have not been searched. */
-    public Optional<Outcome.Proved> unchecked(Obligation obligation) {
+    public Optional<Outcome.Proved> unchecked(ProofObligation obligation) {
         return Optional.ofNullable(glances.get(obligation))
                 .filter(any -> !searched.has(sequent(obligation).hypotheses()))
                 .flatMap(it -> it.goal().glance());
     }
 
     /** How long {@link #passes} has spent on its proof. */
-    public long nanos(Obligation obligation) {
+    public long nanos(ProofObligation obligation) {
         Glance glance = glances.get(obligation);
         return glance == null ? 0 : glance.nanos();
     }
@@ -157,7 +157,7 @@ public final class Screening {
      *
      * @param mayGoOn is asked before the long attempts
      */
-    public Outcome prove(Obligation obligation, Patience patience, BooleanSupplier mayGoOn) {
+    public Outcome prove(ProofObligation obligation, Patience patience, BooleanSupplier mayGoOn) {
         SmallGroups small = small(obligation).orElseThrow();
         Glance glance = glances.get(obligation);
         ProofSearch.Goal goal = glance == null ? new ProofSearch.Goal(prover, small.sequent()) : glance.goal();

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.session;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -7,10 +8,12 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +40,7 @@ public final class Session {
         NOT_KNOWN
     }
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Prover prover;
     private final SmallestGroups groups;
     /** By what is claimed. */
@@ -48,11 +51,31 @@ public final class Session {
 
     /** Questions about this algorithm, answered by this prover. */
     public Session(TransitionSystem system, Prover prover) {
+        this(system.model(), prover);
+    }
+
+    /**
+     * Questions about this algorithm, answered by this prover.
+     *
+     * @hidden
+     */
+    @Internal
+    public Session(RoundSystem system, Prover prover) {
         this(system, prover, SmallestGroups.of(prover, system));
     }
 
     /** The same, if the smallest groups that the constraints allow are known. */
     public Session(TransitionSystem system, Prover prover, SmallestGroups groups) {
+        this(system.model(), prover, groups);
+    }
+
+    /**
+     * The same, if the smallest groups that the constraints allow are known.
+     *
+     * @hidden
+     */
+    @Internal
+    public Session(RoundSystem system, Prover prover, SmallestGroups groups) {
         this.system = system;
         this.prover = prover;
         this.groups = groups;
@@ -60,7 +83,27 @@ public final class Session {
 
     /** The algorithm. */
     public TransitionSystem system() {
+        return system.view();
+    }
+
+    /**
+     * The algorithm.
+     *
+     * @hidden
+     */
+    @Internal
+    public RoundSystem model() {
         return system;
+    }
+
+    /**
+     * The obligations, with the invariants as they are stated.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<ProofObligation> proofObligations() {
+        return Obligations.of(system);
     }
 
     /** The smallest groups that the constraints allow. */
@@ -70,7 +113,7 @@ public final class Session {
 
     /** The obligations, with the invariants as they are stated. */
     public List<Obligation> obligations() {
-        return Obligations.of(system);
+        return Obligations.of(system).stream().map(ProofObligation::view).toList();
     }
 
     /**
@@ -79,7 +122,9 @@ public final class Session {
      * @param invariants the names of those that are kept
      */
     public List<Obligation> obligations(Set<String> invariants) {
-        return Obligations.of(system.withInvariants(invariants));
+        return Obligations.of(system.withInvariants(invariants)).stream()
+                .map(ProofObligation::view)
+                .toList();
     }
 
     /**
@@ -89,8 +134,21 @@ public final class Session {
      * @return the results by obligation, omitting obligations with several alternatives or none
      */
     public Map<Obligation, SmallGroups> small(Workers workers, List<Obligation> obligations) {
-        Map<List<Labelled>, List<Obligation>> alike = new LinkedHashMap<>();
-        for (Obligation obligation : obligations) {
+        Map<Obligation, SmallGroups> small = new LinkedHashMap<>();
+        screened(workers, obligations.stream().map(Obligation::model).toList())
+                .forEach((each, found) -> small.put(each.view(), found));
+        return small;
+    }
+
+    /**
+     * Checks the obligations in small groups, where most false ones fail.
+     *
+     * @hidden
+     */
+    @Internal
+    public Map<ProofObligation, SmallGroups> screened(Workers workers, List<ProofObligation> obligations) {
+        Map<List<Labelled>, List<ProofObligation>> alike = new LinkedHashMap<>();
+        for (ProofObligation obligation : obligations) {
             if (obligation.alternatives().size() == 1) {
                 alike.computeIfAbsent(obligation.alternatives().get(0).hypotheses(), premises -> new ArrayList<>())
                         .add(obligation);
@@ -104,9 +162,9 @@ public final class Session {
                                 .map(obligation -> obligation.alternatives().get(0))
                                 .toList(),
                         groups.least()));
-        Map<Obligation, SmallGroups> small = new LinkedHashMap<>();
+        Map<ProofObligation, SmallGroups> small = new LinkedHashMap<>();
         int next = 0;
-        for (List<Obligation> each : alike.values()) {
+        for (List<ProofObligation> each : alike.values()) {
             for (int i = 0; i < each.size(); i++) {
                 small.put(each.get(i), found.get(next).get(i));
             }
@@ -197,7 +255,17 @@ public final class Session {
 
     /** Whether some group satisfies the premises of the obligation. */
     public Possibility possibility(Obligation obligation) {
-        List<Labelled> ranges = Obligations.ranges(obligation);
+        return possibility(obligation.model());
+    }
+
+    /**
+     * Whether some group satisfies the premises of the obligation.
+     *
+     * @hidden
+     */
+    @Internal
+    public Possibility possibility(ProofObligation obligation) {
+        List<Labelled> ranges = obligation.ranges();
         List<Labelled> all = new ArrayList<>(obligation.consistent());
         all.addAll(ranges);
         // a group may satisfy the premises only with an integer that its type does not have

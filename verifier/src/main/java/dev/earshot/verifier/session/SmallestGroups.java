@@ -1,5 +1,6 @@
 package dev.earshot.verifier.session;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -8,6 +9,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -34,6 +36,16 @@ public record SmallestGroups(List<Integer> allowed) {
 
     /** Searches them with the solver. */
     public static SmallestGroups of(Prover prover, TransitionSystem system) {
+        return of(prover, system.model());
+    }
+
+    /**
+     * Searches them with the solver.
+     *
+     * @hidden
+     */
+    @Internal
+    public static SmallestGroups of(Prover prover, RoundSystem system) {
         List<Labelled> constraints = new Premises(system).constraints();
         List<Integer> allowed = new ArrayList<>();
         for (int n = 1; n <= LARGEST && allowed.size() < MANY; n++) {

@@ -8,10 +8,6 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -114,10 +110,7 @@ final class Keys {
                 parts("class", List.of(type.getName()));
             } else if (input instanceof RoundRelation round) {
                 hashed("round", rounds.computeIfAbsent(round, any -> hash(RecordText.components(round))));
-            } else if (input instanceof TransitionSystem system) {
-                parts("system", List.of(Places.of(system), Settled.of(system), RecordText.components(system)));
-            } else if (input instanceof StatedClaim claim) {
-                parts("claim", List.of(claim.kind(), claim.name(), claim.at(), claim.guidance()));
+
             } else if (input instanceof Record record) {
                 parts(record.getClass().getName(), RecordText.components(record));
             } else {

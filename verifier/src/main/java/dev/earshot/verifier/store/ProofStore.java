@@ -74,7 +74,7 @@ public final class ProofStore {
     /** The place of the obligation's proof; empty if nothing is kept in files. */
     public Optional<Path> place(Obligation obligation, Settings settings) {
         return new Results(this, () -> false)
-                .ofProof(obligation, settings, Patience.WHOLE)
+                .ofProof(obligation.model(), settings, Patience.WHOLE)
                 .key()
                 .flatMap(this::place);
     }

@@ -2,8 +2,8 @@ package dev.earshot.verifier.store;
 
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

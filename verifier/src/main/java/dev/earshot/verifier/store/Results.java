@@ -1,7 +1,7 @@
 package dev.earshot.verifier.store;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.Settings;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class Results {
     }
 
     /** The entry of the proof of an obligation. */
-    public Entry<Proof> ofProof(Obligation obligation, Settings settings, Patience patience) {
+    public Entry<Proof> ofProof(ProofObligation obligation, Settings settings, Patience patience) {
         return of(
                 Proof.class,
                 () -> List.of(

@@ -1,9 +1,7 @@
 package dev.earshot.verifier.transition;
 
-import dev.earshot.verifier.formula.Term;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Termination as a chain of good rounds, the first of them the first of a phase.
@@ -29,19 +27,5 @@ public record GoodRounds(String name, CodePlace where, Optional<StatedClaim> sta
     /** Copies the list. */
     public GoodRounds {
         links = List.copyOf(links);
-    }
-
-    GoodRounds map(UnaryOperator<Term> change) {
-        return new GoodRounds(
-                name,
-                where,
-                start.map(claim -> claim.map(change)),
-                links.stream()
-                        .map(link -> new Link(
-                                link.conditions().stream()
-                                        .map(claim -> claim.map(change))
-                                        .toList(),
-                                link.reached().map(change)))
-                        .toList());
     }
 }

@@ -60,7 +60,7 @@ public record InitialState(
                 input,
                 Coin.mapped(coins, change),
                 changed,
-                TransitionSystem.write(variables, process, changed),
+                RoundSystem.write(variables, process, changed),
                 Definedness.mapped(defined, change));
     }
 }

@@ -58,17 +58,17 @@ public final class Presence {
         }
     }
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     /** What establishes the facts, and the rounds that must keep them. */
     private final List<Layout.Update> start;
 
     private final List<RoundRelation> rounds;
 
-    private Presence(TransitionSystem system) {
+    private Presence(RoundSystem system) {
         this(system, 0);
     }
 
-    private Presence(TransitionSystem system, int from) {
+    private Presence(RoundSystem system, int from) {
         this.system = system;
         this.start = from == 0
                 ? system.initial().updates()
@@ -77,7 +77,7 @@ public final class Presence {
     }
 
     /** An invariant of the same form that the opening round before this place establishes, if there is one. */
-    public static Optional<StatedClaim> since(TransitionSystem system, int from, String name) {
+    public static Optional<GuidedClaim> since(RoundSystem system, int from, String name) {
         Presence later = new Presence(system, from);
         List<Fact> all = later.candidates();
         later.flags().forEach(flag -> all.add(new Fact(null, null, flag)));
@@ -91,7 +91,7 @@ public final class Presence {
                         .toList()));
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StatedClaim(
+                : Optional.of(new GuidedClaim(
                         StatedClaim.Kind.INVARIANT,
                         name,
                         system.rounds().get(from).where(),
@@ -105,14 +105,14 @@ public final class Presence {
      *
      * @param kept flags that stay, even if the logic says that they are always set
      */
-    public static TransitionSystem use(TransitionSystem system, Set<Function> kept) {
-        TransitionSystem tidy = system.map(Tidy.terms(), system.variables());
-        TransitionSystem without = new Presence(tidy).withoutFlagsAlwaysSet(kept);
+    public static RoundSystem use(RoundSystem system, Set<Function> kept) {
+        RoundSystem tidy = system.map(Tidy.terms(), system.variables());
+        RoundSystem without = new Presence(tidy).withoutFlagsAlwaysSet(kept);
         return new Presence(without).withFacts();
     }
 
     /** Restates a term about a system as it was read for the system that {@link #use} has made of it. */
-    public static UnaryOperator<Term> restating(TransitionSystem read, TransitionSystem used) {
+    public static UnaryOperator<Term> restating(RoundSystem read, RoundSystem used) {
         Set<Function> dropped = new Presence(read).flags();
         dropped.removeAll(new Presence(used).flags());
         return setting(dropped).andThen(Tidy.terms())::apply;
@@ -145,7 +145,7 @@ public final class Presence {
                 .value();
     }
 
-    private TransitionSystem withoutFlagsAlwaysSet(Set<Function> kept) {
+    private RoundSystem withoutFlagsAlwaysSet(Set<Function> kept) {
         Set<Function> always = flags();
         always.removeAll(kept);
         always.removeIf(flag -> value(system.initial().updates(), flag) != Literal.TRUE);
@@ -199,13 +199,13 @@ public final class Presence {
         return layout;
     }
 
-    private TransitionSystem withFacts() {
+    private RoundSystem withFacts() {
         List<Fact> facts = facts();
         Known known = new Known(facts);
-        TransitionSystem simplified = simplified(known);
+        RoundSystem simplified = simplified(known);
         List<Fact> used = facts.stream().filter(known.used::contains).toList();
         List<Fact> kept = inductive(used).equals(used) ? used : facts;
-        List<StatedClaim> invariants = new ArrayList<>();
+        List<GuidedClaim> invariants = new ArrayList<>();
         for (Fact fact : kept) {
             Var p = Var.fresh("p", Sort.PID);
             Term formula = Terms.forAll(p, fact.at(p, Tense.NOW));
@@ -217,9 +217,9 @@ public final class Presence {
                     system.rounds().get(0).where().file(),
                     0,
                     system.rounds().get(0).where().packageName());
-            invariants.add(new StatedClaim(StatedClaim.Kind.INVARIANT, fact.name(), where, everywhere));
+            invariants.add(new GuidedClaim(StatedClaim.Kind.INVARIANT, fact.name(), where, everywhere));
         }
-        return new TransitionSystem(
+        return new RoundSystem(
                 simplified.name(),
                 simplified.variables(),
                 simplified.parameters(),
@@ -230,7 +230,8 @@ public final class Presence {
                 simplified.assumptions(),
                 simplified.enforced(),
                 simplified.claims(),
-                simplified.terminations());
+                simplified.terminations(),
+                simplified.sequencing());
     }
 
     /**
@@ -337,11 +338,11 @@ public final class Presence {
         return facts;
     }
 
-    private TransitionSystem simplified(Known known) {
+    private RoundSystem simplified(Known known) {
         UnaryOperator<Term> tidy = Tidy.terms();
-        TransitionSystem changed = system.map(term -> tidy.apply(known.simplify(term)), system.variables());
+        RoundSystem changed = system.map(term -> tidy.apply(known.simplify(term)), system.variables());
         // the initial state is where the facts start to hold, so it is left as it was
-        return new TransitionSystem(
+        return new RoundSystem(
                 changed.name(),
                 changed.variables(),
                 changed.parameters(),
@@ -352,7 +353,8 @@ public final class Presence {
                 changed.assumptions(),
                 changed.enforced(),
                 changed.claims(),
-                changed.terminations());
+                changed.terminations(),
+                changed.sequencing());
     }
 
     /** Simplifies by the facts, and notes which were of use. */

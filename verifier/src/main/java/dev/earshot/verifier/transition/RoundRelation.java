@@ -112,7 +112,7 @@ public record RoundRelation(
                 message.map(change),
                 arrival.map(it -> it.map(change)),
                 changed,
-                TransitionSystem.write(variables, process, changed),
+                RoundSystem.write(variables, process, changed),
                 operators.stream()
                         .map(operator -> new MailboxOperator(
                                 operator.kind(),

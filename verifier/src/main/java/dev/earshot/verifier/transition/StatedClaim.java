@@ -1,9 +1,9 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Attachment;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -160,38 +160,17 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) 
 
     /** Copies the list. */
     public StatedClaim {
-        at = at instanceof Guided ? at : List.copyOf(at);
+        at = Attachment.copyOf(at);
     }
 
     /** A claim with guidance. */
     public StatedClaim(Kind kind, String name, CodePlace where, List<At> at, Guidance guidance) {
-        this(kind, name, where, guidance.equals(Guidance.NONE) ? List.copyOf(at) : new Guided(at, guidance));
+        this(kind, name, where, guidance.equals(Guidance.NONE) ? List.copyOf(at) : Attachment.attach(at, guidance));
     }
 
-    /** Readings that carry the guidance, since the components of a released record are fixed. */
-    private static final class Guided extends AbstractList<At> {
-        private final List<At> readings;
-        private final Guidance guidance;
-
-        Guided(List<At> readings, Guidance guidance) {
-            this.readings = List.copyOf(readings);
-            this.guidance = guidance;
-        }
-
-        @Override
-        public At get(int index) {
-            return readings.get(index);
-        }
-
-        @Override
-        public int size() {
-            return readings.size();
-        }
-    }
-
-    /** How its author guides its proof. */
+    /** How its author guides its proof. A claim that is built from a copy of {@code at()} has no guidance. */
     public Guidance guidance() {
-        return at instanceof Guided guided ? guided.guidance : Guidance.NONE;
+        return Attachment.of(at, Guidance.class).orElse(Guidance.NONE);
     }
 
     /** Compares the guidance too. */
@@ -212,35 +191,21 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) 
 
     /** The reading at the start of the round with this place in the phase, if it is stated there. */
     public Optional<At> at(int round) {
-        for (At each : at) {
-            if (each.round() == round) {
-                return Optional.of(each);
-            }
-        }
-        return Optional.empty();
+        return GuidedClaim.of(this).at(round);
     }
 
     /** Whether every proof may use it, and it is to be proved with all others of its kind. */
     public boolean isInvariant() {
-        return kind == Kind.INVARIANT || kind == Kind.INVARIANT_SINCE_START;
+        return GuidedClaim.of(this).isInvariant();
     }
 
     /** Whether it is a step claim that the other proofs about its rounds may use. */
     public boolean isLemma() {
-        return kind == Kind.STEP && guidance().isLemma();
+        return GuidedClaim.of(this).isLemma();
     }
 
     /** The same claim with other guidance. */
     public StatedClaim guided(Guidance other) {
         return new StatedClaim(kind, name, where, at, other);
-    }
-
-    StatedClaim map(UnaryOperator<Term> change) {
-        return new StatedClaim(
-                kind,
-                name,
-                where,
-                at.stream().map(each -> each.map(change)).toList(),
-                guidance().map(change));
     }
 }

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 
 /** Prints a transition system for people: the state, the rounds, what is to be proved besides, the claims. */
 final class SystemPrinter {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final StringBuilder text = new StringBuilder();
 
-    private SystemPrinter(TransitionSystem system) {
+    private SystemPrinter(RoundSystem system) {
         this.system = system;
     }
 
-    static String print(TransitionSystem system) {
+    static String print(RoundSystem system) {
         SystemPrinter printer = new SystemPrinter(system);
         printer.head();
         system.rounds().forEach(printer::round);
@@ -176,7 +176,7 @@ final class SystemPrinter {
             round.defined().forEach(each -> lines.add(obligation(each, seen)));
             round.waiting().stream().flatMap(List::stream).forEach(each -> lines.add(obligation(each, seen)));
         }
-        for (StatedClaim claim : system.claims()) {
+        for (GuidedClaim claim : system.claims()) {
             for (Definedness each : distinct(claim)) {
                 lines.add(obligation(each, start));
             }
@@ -187,7 +187,7 @@ final class SystemPrinter {
         }
     }
 
-    private static List<Definedness> distinct(StatedClaim claim) {
+    private static List<Definedness> distinct(GuidedClaim claim) {
         Map<String, Definedness> distinct = new LinkedHashMap<>();
         claim.at().forEach(at -> at.defined().forEach(each -> distinct.putIfAbsent(each.toString(), each)));
         return List.copyOf(distinct.values());
@@ -209,17 +209,17 @@ final class SystemPrinter {
                 .ifPresent(it -> line("  enforced \"" + it.name() + "\" (" + it.where() + "): "
                         + Printer.print(it.at().get(0).formula())));
         system.claims().forEach(this::claim);
-        for (GoodRounds chain : system.terminations()) {
+        for (RoundChain chain : system.terminations()) {
             line("  termination \"" + chain.name() + "\" (" + chain.where() + ")");
             chain.start().ifPresent(this::claim);
-            for (GoodRounds.Link link : chain.links()) {
+            for (RoundChain.Link link : chain.links()) {
                 link.conditions().forEach(this::claim);
                 claim(link.reached());
             }
         }
     }
 
-    private void claim(StatedClaim claim) {
+    private void claim(GuidedClaim claim) {
         String kind = claim.isLemma()
                 ? "lemma"
                 : claim.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');

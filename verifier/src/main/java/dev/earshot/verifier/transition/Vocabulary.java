@@ -114,7 +114,7 @@ public final class Vocabulary {
         private FoundNames() {}
 
         /** The names of all that is stated of the system, or was found. */
-        public static Set<String> taken(TransitionSystem system) {
+        public static Set<String> taken(RoundSystem system) {
             Set<String> taken = new HashSet<>(system.stated());
             system.terminations().forEach(chain -> taken.add(chain.name()));
             system.enforced().ifPresent(enforced -> taken.add(enforced.name()));
@@ -122,10 +122,10 @@ public final class Vocabulary {
         }
 
         /** The invariants with names that are not taken, which are added to those. */
-        public static List<StatedClaim> apart(List<StatedClaim> found, Set<String> taken) {
-            List<StatedClaim> named = new ArrayList<>();
-            found.forEach(each ->
-                    named.add(new StatedClaim(each.kind(), unused(each.name(), taken), each.where(), each.at())));
+        public static List<GuidedClaim> apart(List<GuidedClaim> found, Set<String> taken) {
+            List<GuidedClaim> named = new ArrayList<>();
+            found.forEach(each -> named.add(new GuidedClaim(
+                    each.kind(), unused(each.name(), taken), each.where(), each.at(), each.guidance())));
             return named;
         }
 

@@ -7,9 +7,10 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.obligation.Origin.Stage;
 import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -35,8 +36,8 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
     private static final Set<Origin> EXECUTED =
             Set.of(Origin.INIT, Origin.GIVEN, Origin.OUTPUT, Origin.SEND, Origin.UPDATE);
 
-    static AddedPremises of(TransitionSystem system, List<Obligation> obligations) {
-        List<GoodRounds.Link> links = system.terminations().stream()
+    static AddedPremises of(RoundSystem system, List<ProofObligation> obligations) {
+        List<RoundChain.Link> links = system.terminations().stream()
                 .flatMap(chain -> chain.links().stream())
                 .toList();
         Set<Labelled> conditions = readings(links.stream().flatMap(link -> link.conditions().stream()));
@@ -44,13 +45,13 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
         stated.addAll(conditions);
         Set<Premise> premises = new LinkedHashSet<>();
         List<Demand> demands = new ArrayList<>();
-        for (Obligation obligation : obligations) {
+        for (ProofObligation obligation : obligations) {
             if (obligation.alternatives().isEmpty()) {
                 continue;
             }
             // further alternatives only ask for larger groups
             Sequent sequent = obligation.alternatives().get(0);
-            Origin origin = Origin.of(obligation);
+            Origin origin = obligation.origin();
             List<Term> met = sequent.hypotheses().stream()
                     .filter(conditions::contains)
                     .map(Labelled::formula)
@@ -66,8 +67,8 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
         return new AddedPremises(List.copyOf(premises), demands);
     }
 
-    private static Set<Labelled> stated(TransitionSystem system, List<GoodRounds.Link> links) {
-        List<StatedClaim> all = new ArrayList<>(system.presence());
+    private static Set<Labelled> stated(RoundSystem system, List<RoundChain.Link> links) {
+        List<GuidedClaim> all = new ArrayList<>(system.presence());
         all.addAll(system.claims());
         all.addAll(system.assumptions());
         all.addAll(system.constraints());
@@ -76,20 +77,20 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
         Set<Labelled> stated = readings(all.stream());
         Premises known = new Premises(system);
         all.stream()
-                .filter(StatedClaim::isInvariant)
+                .filter(GuidedClaim::isInvariant)
                 .forEach(invariant -> system.rounds()
                         .forEach(round -> known.atEnd(invariant, round.index()).ifPresent(stated::add)));
         return stated;
     }
 
-    private static Set<Labelled> readings(Stream<StatedClaim> claims) {
+    private static Set<Labelled> readings(Stream<GuidedClaim> claims) {
         Set<Labelled> readings = new HashSet<>();
         claims.forEach(claim -> claim.at().forEach(at -> readings.add(new Labelled(claim.name(), at.formula()))));
         return readings;
     }
 
     /** Its formula has fresh variables each time, so only its name tells. */
-    private static boolean isEnforced(TransitionSystem system, Obligation obligation, Labelled hypothesis) {
+    private static boolean isEnforced(RoundSystem system, ProofObligation obligation, Labelled hypothesis) {
         return obligation.kind() == Obligation.Kind.ENFORCED
                 && system.enforced().orElseThrow().name().equals(hypothesis.label());
     }

@@ -9,7 +9,7 @@ import dev.earshot.verifier.reduction.MailboxAxioms;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,7 +58,7 @@ public final class BranchCases {
             int leftOut) {}
 
     private final Prover prover;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Validator<?> validator;
     private final long most;
     private long effort;
@@ -69,7 +69,7 @@ public final class BranchCases {
      * @param validator of that system
      * @param most the effort after which no further search begins
      */
-    public BranchCases(Prover prover, TransitionSystem system, Validator<?> validator, long most) {
+    public BranchCases(Prover prover, RoundSystem system, Validator<?> validator, long most) {
         this.prover = prover;
         this.system = system;
         this.validator = validator;

@@ -18,10 +18,11 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,16 +127,16 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             return Optional.empty();
         }
 
-        void compare(TransitionSystem system, Moved moved) {
-            for (StatedClaim read : system.claims()) {
+        void compare(RoundSystem system, Moved moved) {
+            for (GuidedClaim read : system.claims()) {
                 claim(read, named(spec.claims(), Claim::name, read.name()).orElseThrow(), moved);
             }
-            for (StatedClaim read : system.assumptions()) {
+            for (GuidedClaim read : system.assumptions()) {
                 Assumption<P> stated =
                         named(spec.assumptions(), Assumption::name, read.name()).orElseThrow();
                 compare(read, world.index, read.name(), () -> stated.claim().holds(hearing));
             }
-            for (StatedClaim read : system.constraints()) {
+            for (GuidedClaim read : system.constraints()) {
                 BooleanSupplier code = named(spec.constraints(), Spec.Constraint::name, read.name())
                         .<BooleanSupplier>map(stated ->
                                 () -> stated.condition().holds(now.processes().get(0)))
@@ -146,7 +147,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                         });
                 compare(read, 0, read.name(), code);
             }
-            for (GoodRounds read : system.terminations()) {
+            for (RoundChain read : system.terminations()) {
                 termination(
                         read,
                         named(spec.terminations(), GoodPhases::name, read.name())
@@ -156,7 +157,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         }
 
         /** As it is read, and as obligations say it: of the initial state, and of the end of the round. */
-        private void claim(StatedClaim read, Claim<P> stated, Moved moved) {
+        private void claim(GuidedClaim read, Claim<P> stated, Moved moved) {
             if (stated instanceof Claim.OfPair<P> pair && pair.kind() == Claim.Kind.STEP) {
                 compare(read, world.index, read.name(), () -> pair.claim().holds(hearing, after));
                 return;
@@ -178,14 +179,14 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                     : ((Claim.OfState<P>) claim).claim().holds(state);
         }
 
-        private void atEnd(StatedClaim read, Object id, Moved moved, BooleanSupplier code) {
+        private void atEnd(GuidedClaim read, Object id, Moved moved, BooleanSupplier code) {
             Optional<Moved.Said> said = moved.after(world.index, read);
             if (said.isPresent()) {
                 equal(read, call(id, "after the round"), said.get(), code);
             }
         }
 
-        private void termination(GoodRounds read, GoodPhases<P> stated, Moved moved) {
+        private void termination(RoundChain read, GoodPhases<P> stated, Moved moved) {
             read.start()
                     .ifPresent(claim -> compare(
                             claim,
@@ -202,7 +203,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                             List.of(read.name(), i, j),
                             () -> condition.claim().holds(hearing));
                 }
-                StatedClaim reached = read.links().get(i).reached();
+                GuidedClaim reached = read.links().get(i).reached();
                 List<Object> id = List.of(read.name(), i);
                 compare(reached, world.index, id, () -> link.claim().holds(now));
                 atEnd(reached, id, moved, () -> link.claim().holds(after));
@@ -237,7 +238,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             return calls.get(calls.size() - 1);
         }
 
-        private void equal(StatedClaim read, Call call, Moved.Said said, BooleanSupplier code) {
+        private void equal(GuidedClaim read, Call call, Moved.Said said, BooleanSupplier code) {
             if (call.repeats(said) || !comparison.affords(said.formula()) || !comparison.affords(said.inRange())) {
                 return;
             }
@@ -252,7 +253,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             }
         }
 
-        private void compare(StatedClaim read, int index, Object id, BooleanSupplier code) {
+        private void compare(GuidedClaim read, int index, Object id, BooleanSupplier code) {
             Optional<StatedClaim.At> at = read.at(index);
             if (at.isPresent()) {
                 compare("\"" + read.name() + "\"", at.get(), Map.of(), call(id, ""), code);

@@ -8,9 +8,9 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,11 +56,11 @@ public final class ExecutedStructure implements JavaValues.Filling {
     }
 
     /** The structure. */
-    public static Structure of(TransitionSystem system, Executed executed) {
+    public static Structure of(RoundSystem system, Executed executed) {
         return of(system, new ExecutedStructure(executed, new LinkedHashMap<>(), false));
     }
 
-    private static Structure of(TransitionSystem system, ExecutedStructure encoding) {
+    private static Structure of(RoundSystem system, ExecutedStructure encoding) {
         // once to meet all values, and once more when their order is known
         encoding.write(system, Structure.of(encoding.n()));
         encoding.met.forEach((sort, values) -> encoding.elements.put(sort, List.copyOf(values)));
@@ -72,7 +72,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
     }
 
     /** Structures for the places of one run, which number values alike and say nothing of what stands behind null. */
-    public static List<Structure> ofRun(TransitionSystem system, List<Executed> run) {
+    public static List<Structure> ofRun(RoundSystem system, List<Executed> run) {
         Map<Sort.Values, TreeSet<Object>> met = new LinkedHashMap<>();
         run.forEach(place -> of(system, new ExecutedStructure(place, met, false)));
         return run.stream()
@@ -92,7 +92,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
         return both.build();
     }
 
-    private void sizes(TransitionSystem system, Structure.Builder builder) {
+    private void sizes(RoundSystem system, Structure.Builder builder) {
         system.variables().stream()
                 .map(StateVariable::functions)
                 .flatMap(Collection::stream)
@@ -108,7 +108,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
                 });
     }
 
-    private void environment(TransitionSystem system, Structure.Builder builder) {
+    private void environment(RoundSystem system, Structure.Builder builder) {
         system.parameters()
                 .forEach(it ->
                         builder.set(it, new Value.Int(executed.parameters().get(Vocabulary.fieldOf(it)))));
@@ -133,7 +133,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
         }
     }
 
-    private void write(TransitionSystem system, Structure.Builder builder) {
+    private void write(RoundSystem system, Structure.Builder builder) {
         executed.states().forEach((moment, state) -> {
             for (int p = 0; p < state.size(); p++) {
                 for (int i = 0; i < state.get(p).size(); i++) {

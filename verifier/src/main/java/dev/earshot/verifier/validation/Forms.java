@@ -16,12 +16,13 @@ import dev.earshot.verifier.transition.Branch;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,11 +45,11 @@ import org.jspecify.annotations.NullMarked;
 public final class Forms {
     private static final int LARGEST_N = 3;
 
-    private final TransitionSystem first;
-    private final TransitionSystem last;
+    private final RoundSystem first;
+    private final RoundSystem last;
     private final List<Labelled> given = new ArrayList<>();
 
-    private Forms(TransitionSystem first, TransitionSystem last) {
+    private Forms(RoundSystem first, RoundSystem last) {
         this.first = first;
         this.last = last;
         Set<Function> kept = new HashSet<>(last.functions());
@@ -70,7 +71,7 @@ public final class Forms {
     }
 
     /** What has to be compared: the initial state, each round, and the claims. */
-    public static List<Equivalence> of(TransitionSystem first, TransitionSystem last) {
+    public static List<Equivalence> of(RoundSystem first, RoundSystem last) {
         return DeepStack.call(() -> {
             Forms forms = new Forms(first, last);
             List<Equivalence> all = new ArrayList<>();
@@ -151,17 +152,17 @@ public final class Forms {
         return parts;
     }
 
-    private static List<StatedClaim> claims(GoodRounds chain) {
-        List<StatedClaim> claims = new ArrayList<>();
+    private static List<GuidedClaim> claims(RoundChain chain) {
+        List<GuidedClaim> claims = new ArrayList<>();
         chain.start().ifPresent(claims::add);
-        for (GoodRounds.Link link : chain.links()) {
+        for (RoundChain.Link link : chain.links()) {
             claims.addAll(link.conditions());
             claims.add(link.reached());
         }
         return claims;
     }
 
-    private static void claims(List<StatedClaim> before, List<StatedClaim> after, List<Term> out) {
+    private static void claims(List<GuidedClaim> before, List<GuidedClaim> after, List<Term> out) {
         for (int i = 0; i < before.size(); i++) {
             for (int j = 0; j < before.get(i).at().size(); j++) {
                 StatedClaim.At read = before.get(i).at().get(j);

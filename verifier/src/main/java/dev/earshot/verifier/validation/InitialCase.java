@@ -10,8 +10,8 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ import java.util.Map;
 /** Compares {@code init}. */
 final class InitialCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
-    private final List<TransitionSystem> forms;
-    private final TransitionSystem system;
+    private final List<RoundSystem> forms;
+    private final RoundSystem system;
     private final World world;
     private final Compared comparison;
     private final List<Object> inputs = new ArrayList<>();
@@ -29,7 +29,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
     private Structure tossed;
 
     /** For new processes. */
-    InitialCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
+    InitialCase(Protocol<P> protocol, List<RoundSystem> forms, World world, Compared comparison) {
         this(
                 protocol,
                 forms,
@@ -39,15 +39,11 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
     }
 
     InitialCase(
-            Protocol<P> protocol,
-            List<TransitionSystem> forms,
-            World world,
-            Compared comparison,
-            RoundCase.Hosts<P> hosts) {
+            Protocol<P> protocol, List<RoundSystem> forms, World world, Compared comparison, RoundCase.Hosts<P> hosts) {
         this.hosts = hosts;
         this.protocol = protocol;
         this.system = forms.get(0);
-        TransitionSystem last = forms.get(forms.size() - 1);
+        RoundSystem last = forms.get(forms.size() - 1);
         boolean isSame =
                 last.variables().equals(system.variables()) && last.initial().equals(system.initial());
         this.forms = isSame ? List.of(system) : forms;
@@ -66,7 +62,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
                 new Choices(system.initial().process(), system.initial().coins(), world);
         Structure known = before();
         List<States.Step> steps = new ArrayList<>();
-        for (TransitionSystem form : forms) {
+        for (RoundSystem form : forms) {
             InitialState initial = form.initial();
             Choices own = steps.isEmpty() ? choices : new Choices(initial.process(), initial.coins(), choices);
             steps.add(States.Step.of(form, own, own.made(known, List.of()), initial.updates()));

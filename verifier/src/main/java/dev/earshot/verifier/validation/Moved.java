@@ -3,10 +3,10 @@ package dev.earshot.verifier.validation;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -23,22 +23,22 @@ final class Moved {
      */
     record Said(Term formula, Term inRange) {}
 
-    private final Map<StatedClaim, Said> initially = new IdentityHashMap<>();
+    private final Map<GuidedClaim, Said> initially = new IdentityHashMap<>();
     /** By round. */
-    private final List<Map<StatedClaim, Said>> after = new ArrayList<>();
+    private final List<Map<GuidedClaim, Said>> after = new ArrayList<>();
 
-    Moved(TransitionSystem system) {
-        List<StatedClaim> claims = new ArrayList<>(system.claims());
-        for (GoodRounds chain : system.terminations()) {
+    Moved(RoundSystem system) {
+        List<GuidedClaim> claims = new ArrayList<>(system.claims());
+        for (RoundChain chain : system.terminations()) {
             chain.links().forEach(link -> claims.add(link.reached()));
         }
         claims.forEach(claim -> claim.at(0).ifPresent(at -> initially.put(claim, said(at, system::initially))));
         int rounds = system.rounds().size();
         for (int round = 0; round < rounds; round++) {
-            Map<StatedClaim, Said> atEnd = new IdentityHashMap<>();
-            for (StatedClaim claim : claims) {
+            Map<GuidedClaim, Said> atEnd = new IdentityHashMap<>();
+            for (GuidedClaim claim : claims) {
                 int here = round;
-                claim.at(Places.of(system).place(round + 1))
+                claim.at(system.places().place(round + 1))
                         .ifPresent(at -> atEnd.put(claim, said(at, term -> system.after(here, term))));
             }
             after.add(atEnd);
@@ -53,11 +53,11 @@ final class Moved {
         return new Said(move.apply(at.formula()), move.apply(Terms.and(inRange)));
     }
 
-    Optional<Said> initially(StatedClaim claim) {
+    Optional<Said> initially(GuidedClaim claim) {
         return Optional.ofNullable(initially.get(claim));
     }
 
-    Optional<Said> after(int round, StatedClaim claim) {
+    Optional<Said> after(int round, GuidedClaim claim) {
         return Optional.ofNullable(after.get(round).get(claim));
     }
 }

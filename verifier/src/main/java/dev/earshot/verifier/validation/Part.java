@@ -2,10 +2,9 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +22,9 @@ import org.jspecify.annotations.NullMarked;
  * @param proved the same in the form that is proved
  */
 @NullMarked
-public record Part(String name, OptionalInt round, TransitionSystem read, TransitionSystem proved) {
+public record Part(String name, OptionalInt round, RoundSystem read, RoundSystem proved) {
     /** All parts of a system: the rounds, then the statements. */
-    public static List<Part> of(TransitionSystem read, TransitionSystem proved) {
+    public static List<Part> of(RoundSystem read, RoundSystem proved) {
         List<Part> parts = new ArrayList<>();
         read.rounds()
                 .forEach(round -> parts.add(new Part(
@@ -34,10 +33,10 @@ public record Part(String name, OptionalInt round, TransitionSystem read, Transi
                         stating(read, Optional.empty()),
                         stating(proved, Optional.empty()))));
         Stream.of(
-                        read.constraints().stream().map(StatedClaim::name),
-                        read.assumptions().stream().map(StatedClaim::name),
-                        read.claims().stream().map(StatedClaim::name),
-                        read.terminations().stream().map(GoodRounds::name),
+                        read.constraints().stream().map(GuidedClaim::name),
+                        read.assumptions().stream().map(GuidedClaim::name),
+                        read.claims().stream().map(GuidedClaim::name),
+                        read.terminations().stream().map(RoundChain::name),
                         read.enforced().stream().map(Enforced::name))
                 .flatMap(names -> names)
                 .forEach(name -> parts.add(new Part(
@@ -49,12 +48,12 @@ public record Part(String name, OptionalInt round, TransitionSystem read, Transi
     }
 
     /** The system with its constraints and assumptions, and nothing to be proved. */
-    static TransitionSystem withoutClaims(TransitionSystem system) {
+    static RoundSystem withoutClaims(RoundSystem system) {
         return system.unguided().withClaims(Set.of()).withInvariants(Set.of());
     }
 
-    private static TransitionSystem stating(TransitionSystem system, Optional<String> name) {
-        return new TransitionSystem(
+    private static RoundSystem stating(RoundSystem system, Optional<String> name) {
+        return new RoundSystem(
                 system.name(),
                 system.variables(),
                 system.parameters(),
@@ -67,10 +66,11 @@ public record Part(String name, OptionalInt round, TransitionSystem read, Transi
                 named(system.claims(), name),
                 system.terminations().stream()
                         .filter(it -> name.equals(Optional.of(it.name())))
-                        .toList());
+                        .toList(),
+                system.sequencing());
     }
 
-    private static List<StatedClaim> named(List<StatedClaim> all, Optional<String> name) {
+    private static List<GuidedClaim> named(List<GuidedClaim> all, Optional<String> name) {
         return all.stream().filter(it -> name.equals(Optional.of(it.name()))).toList();
     }
 
@@ -79,9 +79,9 @@ public record Part(String name, OptionalInt round, TransitionSystem read, Transi
         return List.of(formulas(read), formulas(proved));
     }
 
-    private List<Object> formulas(TransitionSystem form) {
+    private List<Object> formulas(RoundSystem form) {
         return List.of(
-                Places.of(form),
+                form.places(),
                 form.variables(),
                 form.parameters(),
                 form.presence(),

@@ -13,15 +13,15 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.obligation.Origin.Stage;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,8 +50,8 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     private static final long MOST_EFFORT = 500_000;
 
     private final Protocol<P> protocol;
-    private final TransitionSystem read;
-    private final TransitionSystem simplified;
+    private final RoundSystem read;
+    private final RoundSystem simplified;
     private final AddedPremises added;
     private final Map<Map<String, Integer>, Protocol<P>> instances = new HashMap<>();
     private boolean alters = true;
@@ -65,10 +65,10 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
      */
     public PremiseCheck(
             Protocol<P> protocol,
-            TransitionSystem read,
-            TransitionSystem simplified,
-            TransitionSystem proved,
-            List<Obligation> obligations) {
+            RoundSystem read,
+            RoundSystem simplified,
+            RoundSystem proved,
+            List<ProofObligation> obligations) {
         this.protocol = protocol;
         this.read = Part.withoutClaims(read);
         this.simplified = Part.withoutClaims(simplified);

@@ -8,11 +8,12 @@ import dev.earshot.verifier.transition.Coin;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.InitialState;
+import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +39,7 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
     }
 
     /** Everything that was read of an algorithm and its claims; each term once. */
-    static List<Root> of(TransitionSystem system) {
+    static List<Root> of(RoundSystem system) {
         Collecting all = new Collecting();
         all.add(system.initial());
         all.stage = Stage.ROUND;
@@ -47,7 +48,7 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
     }
 
     /** What was read of one round, with {@code init} if it is the first; without a round, of the statements. */
-    static List<Root> of(TransitionSystem system, OptionalInt round) {
+    static List<Root> of(RoundSystem system, OptionalInt round) {
         Collecting all = new Collecting();
         if (round.isEmpty()) {
             return withStatements(system, all);
@@ -60,12 +61,12 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
         return List.copyOf(all.roots);
     }
 
-    private static List<Root> withStatements(TransitionSystem system, Collecting all) {
+    private static List<Root> withStatements(RoundSystem system, Collecting all) {
         all.stage = Stage.CLAIM;
-        List<StatedClaim> claims = new ArrayList<>(system.constraints());
+        List<GuidedClaim> claims = new ArrayList<>(system.constraints());
         claims.addAll(system.assumptions());
         claims.addAll(system.claims());
-        for (GoodRounds chain : system.terminations()) {
+        for (RoundChain chain : system.terminations()) {
             chain.start().ifPresent(claims::add);
             chain.links().forEach(link -> {
                 claims.addAll(link.conditions());

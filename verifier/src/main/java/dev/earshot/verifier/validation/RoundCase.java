@@ -21,8 +21,8 @@ import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final World world;
     private final Compared comparison;
-    private final List<TransitionSystem> forms;
+    private final List<RoundSystem> forms;
     private final List<Outgoing<Object>> sent = new ArrayList<>();
     /** What arrives, by receiver and sender, where messages may be altered. */
     private Object[][] arrived = {};
@@ -55,7 +55,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     }
 
     /** For new processes in the states of the case. */
-    RoundCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
+    RoundCase(Protocol<P> protocol, List<RoundSystem> forms, World world, Compared comparison) {
         this(protocol, forms, world, comparison, (p, coins) -> {
             ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, coins);
             protocol.fields().restore(host.process(), world.states.get(Tense.NOW)[p]);
@@ -64,19 +64,19 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         });
     }
 
-    RoundCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison, Hosts<P> hosts) {
+    RoundCase(Protocol<P> protocol, List<RoundSystem> forms, World world, Compared comparison, Hosts<P> hosts) {
         this.hosts = hosts;
         this.protocol = protocol;
         this.world = world;
         this.comparison = comparison;
-        TransitionSystem first = forms.get(0);
-        TransitionSystem last = forms.get(forms.size() - 1);
+        RoundSystem first = forms.get(0);
+        RoundSystem last = forms.get(forms.size() - 1);
         boolean isSame =
                 last.variables().equals(first.variables()) && round(last).equals(round(first));
         this.forms = isSame ? List.of(first) : forms;
     }
 
-    private RoundRelation round(TransitionSystem form) {
+    private RoundRelation round(RoundSystem form) {
         return form.rounds().get(world.index);
     }
 
@@ -173,7 +173,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         ProcessHost<P> host = hosts.host(q, Coins.none());
         Throwable thrown = Compared.thrownBy(() -> host.send(out));
         boolean goesOn = true;
-        for (TransitionSystem form : forms) {
+        for (RoundSystem form : forms) {
             goesOn &= compareSent(round(form), q, thrown, before);
         }
         if (!goesOn) {
@@ -229,7 +229,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
 
     private void update() {
         List<States.Step> steps = new ArrayList<>();
-        for (TransitionSystem form : forms) {
+        for (RoundSystem form : forms) {
             RoundRelation round = round(form);
             Choices own = steps.isEmpty()
                     ? new Choices(round.process(), round.coins(), world)

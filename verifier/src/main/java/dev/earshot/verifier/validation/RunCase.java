@@ -9,8 +9,8 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.formula.structure.Meter;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,7 +33,7 @@ public final class RunCase<P extends RoundProcess<?, ?>> {
     private static final int RETRIED = 20;
 
     private final Protocol<P> protocol;
-    private final List<TransitionSystem> forms;
+    private final List<RoundSystem> forms;
     private final Coverage none = Coverage.of(List.of());
     private World.Common common;
 
@@ -51,8 +51,8 @@ public final class RunCase<P extends RoundProcess<?, ?>> {
      * @param read the system as the code says it
      * @param constants what the class files mention
      */
-    public RunCase(Protocol<P> protocol, TransitionSystem read, Collection<?> constants) {
-        TransitionSystem rounds = Part.withoutClaims(read);
+    public RunCase(Protocol<P> protocol, RoundSystem read, Collection<?> constants) {
+        RoundSystem rounds = Part.withoutClaims(read);
         this.protocol = protocol;
         this.forms = List.of(rounds);
         this.common = World.Common.of(

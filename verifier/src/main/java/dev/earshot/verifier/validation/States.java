@@ -7,9 +7,9 @@ import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ final class States {
     private States() {}
 
     /** What one form says of a step: the structure before it, with operators and coins, and the values after it. */
-    record Step(TransitionSystem form, Choices choices, Structure before, JavaValues.Values after) {
-        static Step of(TransitionSystem form, Choices choices, Structure before, List<Layout.Update> updates) {
+    record Step(RoundSystem form, Choices choices, Structure before, JavaValues.Values after) {
+        static Step of(RoundSystem form, Choices choices, Structure before, List<Layout.Update> updates) {
             Map<Function, Layout.Update> byFunction = new HashMap<>();
             for (Layout.Update update : updates) {
                 byFunction.put(Tense.AFTER.of(update.function()), update);

@@ -5,8 +5,8 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private final long[] credit = new long[2];
 
     /** A system with its claims as obligations say them. */
-    record Form(TransitionSystem system, Moved moved) {}
+    record Form(RoundSystem system, Moved moved) {}
 
     /**
      * A comparison that has not begun.
@@ -98,7 +98,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      * @param constants what the class files of the protocol mention: integers as {@code Long}, texts as {@code String}
      * @param seed the seed of the first random case
      */
-    public Validator(Protocol<P> protocol, TransitionSystem system, Collection<?> constants, long seed) {
+    public Validator(Protocol<P> protocol, RoundSystem system, Collection<?> constants, long seed) {
         this.protocol = protocol;
         this.scope = Scope.WHOLE;
         this.round = OptionalInt.empty();
@@ -165,7 +165,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      *
      * @throws AssertionError if the two differ in a case, which is an error of the reader; the message has the case
      */
-    public static Result validate(Protocol<?> protocol, TransitionSystem system, long seed, int cases) {
+    public static Result validate(Protocol<?> protocol, RoundSystem system, long seed, int cases) {
         Validator<?> validator = new Validator<>(protocol, system, List.of(), seed);
         validator.runRandom(cases);
         return validator.result();
@@ -199,8 +199,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     }
 
     private void runRandom(List<Validator<P>> group, int cases, BooleanSupplier cancelled) {
-        TransitionSystem read = forms.get(0).system();
-        TransitionSystem last = forms.get(forms.size() - 1).system();
+        RoundSystem read = forms.get(0).system();
+        RoundSystem last = forms.get(forms.size() - 1).system();
         boolean hasNull = forms.size() > 1
                 && !(last.presence().isEmpty() && last.variables().equals(read.variables()));
         World.Common repaired = common(last);
@@ -229,7 +229,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private World.Common common(TransitionSystem drawn) {
+    private World.Common common(RoundSystem drawn) {
         // only claims look at the initial state, and at one after the round that the round has not made
         List<Tense> moments = scope == Scope.ROUND ? List.of(Tense.NOW) : List.of(Tense.values());
         return World.Common.of(drawn, forms.get(0).system().variables(), aims, moments);
@@ -352,7 +352,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
 
     /** Compares what runs once in a case, and adds the states for the claims if these are to be compared. */
     private void compare(World world, List<Form> compared, Compared comparison, List<ClaimCase<P>> claims) {
-        List<TransitionSystem> systems = compared.stream().map(Form::system).toList();
+        List<RoundSystem> systems = compared.stream().map(Form::system).toList();
         Protocol<P> instance;
         try {
             instance = world.parameters.isEmpty()

@@ -19,12 +19,11 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.formula.walk.Cost;
 import dev.earshot.verifier.transition.Arrival;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
-import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +55,7 @@ final class World implements JavaValues.Filling {
 
     final RandomGenerator random;
     final Meter meter;
-    final TransitionSystem system;
+    final RoundSystem system;
     final int n;
     final int phase;
     final int index;
@@ -97,7 +96,7 @@ final class World implements JavaValues.Filling {
      * @param width over how many further integers variables range
      */
     record Common(
-            TransitionSystem system,
+            RoundSystem system,
             List<StateVariable> written,
             Aims aims,
             List<Tense> moments,
@@ -105,9 +104,9 @@ final class World implements JavaValues.Filling {
             List<Sort> sorts,
             Map<Term, List<Function>> choices,
             int width) {
-        static Common of(TransitionSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
+        static Common of(RoundSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
             List<List<Integer>> constrained = new ArrayList<>();
-            for (StatedClaim fact : system.presence()) {
+            for (GuidedClaim fact : system.presence()) {
                 Set<Function> mentioned = Rewriting.functions(fact.at().get(0).formula());
                 constrained.add(IntStream.range(0, system.variables().size())
                         .filter(i -> !Collections.disjoint(
@@ -182,8 +181,8 @@ final class World implements JavaValues.Filling {
         this.drawing = new Drawing(common.aims(), random);
         this.n = step.schedule().n();
         this.values = 1 + random.nextInt(4);
-        this.index = Places.of(system).place(Math.max(0, step.round()));
-        this.phase = Places.of(system).phase(Math.max(0, step.round()));
+        this.index = system.places().place(Math.max(0, step.round()));
+        this.phase = system.places().phase(Math.max(0, step.round()));
         this.parameters.putAll(step.schedule().parameters());
         this.watched = IntStream.range(0, n).toArray();
         this.otherCoordinator = 0;
@@ -299,7 +298,7 @@ final class World implements JavaValues.Filling {
         this.drawing = new Drawing(common.aims(), random);
         this.n = given.map(Structure::n).orElseGet(() -> drawing.n(large, large && common.hasCollections()));
         this.values = 1 + random.nextInt(4);
-        this.phase = index < Places.of(system).opening()
+        this.phase = index < system.places().opening()
                 ? 0
                 : given(Vocabulary.PHASE)
                         .orElseGet(() -> drawing.phase(system.rounds().size()));
@@ -477,7 +476,7 @@ final class World implements JavaValues.Filling {
     }
 
     int round() {
-        return Places.of(system).round(phase, index);
+        return system.places().round(phase, index);
     }
 
     Pid coordinator(int number) {

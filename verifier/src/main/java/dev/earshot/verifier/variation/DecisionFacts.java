@@ -19,6 +19,7 @@ import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class DecisionFacts {
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Function decided;
 
     /** Whether the field is set, which it always is, whether it has a value, and the value. */
@@ -44,7 +45,7 @@ public final class DecisionFacts {
 
     private final Prover prover = new Prover(Settings.USUAL);
 
-    private DecisionFacts(TransitionSystem system, List<Function> decision) {
+    private DecisionFacts(RoundSystem system, List<Function> decision) {
         this.system = system;
         this.decision = decision;
         this.decided = decision.get(1);
@@ -62,6 +63,7 @@ public final class DecisionFacts {
         return Reader.create()
                 .read(protocol.fixed())
                 .read()
+                .map(TransitionSystem::model)
                 .flatMap(system -> system.variables().stream()
                         .filter(variable -> variable.name().equals("decision"))
                         .map(variable -> variable.functions())

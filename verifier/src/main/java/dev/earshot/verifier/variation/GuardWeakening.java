@@ -9,9 +9,10 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.guards.Guard;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.variation.Weakening.Trial;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,11 +106,11 @@ public final class GuardWeakening {
 
     /** What the specification says. An edit can change that without a call, as through a constant. */
     private List<String> statements(Protocol<?> of) {
-        TransitionSystem system = reader.read(of).read().orElseThrow();
-        List<StatedClaim> all = new ArrayList<>(system.claims());
+        RoundSystem system = reader.read(of).read().orElseThrow().model();
+        List<GuidedClaim> all = new ArrayList<>(system.claims());
         all.addAll(system.constraints());
         all.addAll(system.assumptions());
-        for (GoodRounds chain : system.terminations()) {
+        for (RoundChain chain : system.terminations()) {
             chain.start().ifPresent(all::add);
             chain.links().forEach(link -> {
                 all.addAll(link.conditions());

@@ -18,8 +18,8 @@ import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,13 +39,13 @@ import java.util.stream.Stream;
  * @param growth what every round is proved to keep
  * @param copies the functions of earlier states that were made so far
  */
-record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone> growth, Map<Function, Copy> copies) {
+record LateMessages(RoundSystem system, RoundRelation round, List<Monotone> growth, Map<Function, Copy> copies) {
     private static final Set<Role> TIMELESS =
             Set.of(Role.INITIAL, Role.PARAMETER, Role.COORDINATOR, Role.RING, Role.UNSPECIFIED);
     private static final UnaryOperator<Term> NOW = term -> term;
     private static final String OF_OTHERS = "*";
 
-    LateMessages(TransitionSystem system, RoundRelation round, List<Monotone> growth) {
+    LateMessages(RoundSystem system, RoundRelation round, List<Monotone> growth) {
         this(system, round, growth, new HashMap<>());
     }
 

@@ -4,7 +4,6 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.HeardOfSets.Altered;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Content;
@@ -23,10 +22,9 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.validation.ExecutedStructure;
 import dev.earshot.verifier.validation.ExecutedStructure.Executed;
 import dev.earshot.verifier.variation.LateMessages.Monotone;
@@ -59,7 +57,7 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
     private static final int SHARE = 20;
 
     private final Protocol<P> protocol;
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Set<Integer> late;
     private final Map<String, Term> growth = new LinkedHashMap<>();
     private final SplittableRandom random;
@@ -72,7 +70,7 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
      * @param late the places in the phase of the rounds that are proved to be late together
      * @param growth what every round is proved to keep
      */
-    LateRuns(Protocol<P> protocol, TransitionSystem system, Set<Integer> late, List<Monotone> growth, long seed) {
+    LateRuns(Protocol<P> protocol, RoundSystem system, Set<Integer> late, List<Monotone> growth, long seed) {
         this.protocol = protocol;
         this.system = system;
         this.late = Set.copyOf(late);
@@ -201,7 +199,7 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
         }
 
         private HeardOfSets hearing() {
-            int round = RoundOrder.of(instance.rounds()).place(run.round());
+            int round = instance.roundOrder().place(run.round());
             List<PidSet> sets = new ArrayList<>();
             List<Altered> old = new ArrayList<>();
             int[][] origins = new int[run.n()][run.n()];
@@ -252,7 +250,7 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
                     steps.isEmpty() ? before : steps.get(0).states().get(Tense.NOW);
             Executed executed = new Executed(
                     instance.parameters(),
-                    RoundOrder.of(instance.rounds()).phase(run.round() - 1),
+                    instance.roundOrder().phase(run.round() - 1),
                     start.coordination(),
                     PidSet.all(run.n()),
                     hearing,
@@ -283,9 +281,9 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
                 EarlierStates states = new EarlierStates(each.messages(), starts, sentIn);
                 for (int r = each.messages().round().index();
                         r < starts.size();
-                        r += r < Places.of(system).opening()
+                        r += r < system.places().opening()
                                 ? starts.size()
-                                : Places.of(system).perPhase()) {
+                                : system.places().perPhase()) {
                     if (states.refutes(each.premise(), r)) {
                         throw broken("the premise " + each.premise());
                     }

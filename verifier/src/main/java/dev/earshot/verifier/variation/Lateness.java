@@ -20,14 +20,15 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.Scopes;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.LateMessages.Monotone;
@@ -107,7 +108,7 @@ public final class Lateness {
                                     .findFirst()
                                     .orElseThrow());
         }
-        Session session = new Session(reading.system().get(), prover);
+        Session session = new Session(reading.system().get().model(), prover);
         return unfit(session)
                 .map(why -> none(protocol, why))
                 .orElseGet(() -> rounds(unassuming, reading, session, progress));
@@ -135,10 +136,10 @@ public final class Lateness {
 
     /** Why a proof would say nothing. */
     private static Optional<String> unfit(Session session) {
-        List<StatedClaim> claims = session.system().claims().stream()
+        List<GuidedClaim> claims = session.model().claims().stream()
                 .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE)
                 .toList();
-        if (Places.of(session.system()).opening() > 0) {
+        if (session.model().places().opening() > 0) {
             return Optional.of("the algorithm has opening rounds");
         }
         if (claims.isEmpty()) {
@@ -146,14 +147,14 @@ public final class Lateness {
         }
         Set<Function> hearing =
                 Set.of(Vocabulary.HEARD, Vocabulary.SAFELY_HEARD, Vocabulary.ALIVE, Vocabulary.ALIVE_AFTER);
-        for (StatedClaim claim : claims) {
+        for (GuidedClaim claim : claims) {
             if (claim.at().stream()
                     .flatMap(StatedClaim.At::terms)
                     .anyMatch(term -> !Collections.disjoint(hearing, Rewriting.functions(term)))) {
                 return Optional.of("\"" + claim.name() + "\" speaks of who is heard in time");
             }
         }
-        Premises premises = new Premises(session.system());
+        Premises premises = new Premises(session.model());
         List<Labelled> start = premises.constants();
         start.add(premises.initialState());
         start.addAll(premises.given());
@@ -166,8 +167,8 @@ public final class Lateness {
         List<Optional<String>> obstacles = new ArrayList<>();
         LateProof ofAll = null;
         List<RoundRelation> late = new ArrayList<>();
-        for (RoundRelation round : session.system().rounds()) {
-            progress.at(round.index(), session.system().rounds().size(), round.name());
+        for (RoundRelation round : session.model().rounds()) {
+            progress.at(round.index(), session.model().rounds().size(), round.name());
             late.add(round);
             LateProof proof = new LateProof(session, late);
             Optional<String> obstacle = proof.obstacle().map(name -> "no proof of \"" + name + "\"");
@@ -180,13 +181,13 @@ public final class Lateness {
         }
         LateRuns<?> runs = new LateRuns<>(
                 protocol,
-                session.system(),
+                session.model(),
                 late.stream().map(RoundRelation::index).collect(Collectors.toSet()),
                 late.isEmpty() ? List.of() : ofAll.growth,
                 seed);
         List<String> notes = new ArrayList<>();
         if (!late.isEmpty()) {
-            String implicit = new Scopes(protocol, session.system(), List.of())
+            String implicit = new Scopes(protocol, session.model(), List.of())
                     .ofRuns(List.of())
                     .implicit()
                     .conditions();
@@ -197,7 +198,11 @@ public final class Lateness {
             // a proof is of what was read, so that is compared with the running code
             notes.addAll(verifier.validate(protocol, reading));
             new PremiseCheck<>(
-                            protocol, reading.read().orElseThrow(), session.system(), session.system(), ofAll.inTime())
+                            protocol,
+                            reading.read().orElseThrow().model(),
+                            session.model(),
+                            session.model(),
+                            ofAll.inTime())
                     .unaltered()
                     .run(reading.constants(), seed, cases, prover::isCancelled);
             late.stream().map(ofAll::messages).forEach(each -> runs.evaluate(each, each.premises()));
@@ -206,7 +211,7 @@ public final class Lateness {
         }
         // one late round may end the growth that was proved for an earlier one
         List<OfRound> found = new ArrayList<>();
-        for (RoundRelation round : session.system().rounds()) {
+        for (RoundRelation round : session.model().rounds()) {
             found.add(new OfRound(
                     round.name(),
                     obstacles.get(round.index()),
@@ -241,23 +246,23 @@ public final class Lateness {
                     return Optional.of(stillSends.name());
                 }
             }
-            return session.obligations().stream()
+            return session.proofObligations().stream()
                     .filter(each -> each.kind() != Obligation.Kind.POSSIBLE)
                     // those of the newest late round fail soonest
                     .sorted(Comparator.comparing(
                             each -> each.round() != late.get(late.size() - 1).index()))
                     .filter(each -> each.alternatives().stream()
                             .noneMatch(way ->
-                                    isProved(way, session.system().rounds().get(each.round()), true)))
+                                    isProved(way, session.model().rounds().get(each.round()), true)))
                     .findFirst()
-                    .map(Obligation::name);
+                    .map(ProofObligation::name);
         }
 
         /** The obligations for the steps in which no message is late. */
-        List<Obligation> inTime() {
-            return session.obligations().stream()
+        List<ProofObligation> inTime() {
+            return session.proofObligations().stream()
                     .map(each -> Obligations.rewritten(
-                            each, messages(session.system().rounds().get(each.round()))::inTime))
+                            each, messages(session.model().rounds().get(each.round()))::inTime))
                     .toList();
         }
 
@@ -271,7 +276,7 @@ public final class Lateness {
         }
 
         private boolean isKept(Monotone candidate) {
-            TransitionSystem system = session.system();
+            RoundSystem system = session.model();
             Var p = Var.fresh("p", Sort.PID);
             return system.rounds().stream().allMatch(round -> {
                 Term goal =
@@ -296,7 +301,7 @@ public final class Lateness {
         }
 
         private LateMessages messages(RoundRelation round) {
-            return new LateMessages(session.system(), round, growth);
+            return new LateMessages(session.model(), round, growth);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.variation;
 
+import dev.earshot.specs.OfPart;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
@@ -168,7 +169,7 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
             return;
         }
         String name = predicate.name() + " in place of " + other.name();
-        new Spec.OfPart<>(spec)
+        new OfPart<>(spec)
                 .assume(
                         new Assumption<>(
                                 name, predicate.claim(), Optional.of(predicate), other.where(), other.rounds()),

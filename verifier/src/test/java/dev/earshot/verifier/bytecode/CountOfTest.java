@@ -81,6 +81,7 @@ class CountOfTest {
     void what_is_counted_is_what_the_code_counts() {
         Protocol<Counting> protocol = Protocol.of(Counting::new);
 
-        Validator.validate(protocol, Reader.create().read(protocol).read().orElseThrow(), SEED, 300);
+        Validator.validate(
+                protocol, Reader.create().read(protocol).read().orElseThrow().model(), SEED, 300);
     }
 }

@@ -6,7 +6,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +63,7 @@ class LargeCodeTest {
     }
 
     /** The number of different parts of all terms of the round. */
-    private static int size(TransitionSystem system) {
+    private static int size(RoundSystem system) {
         Set<Term> parts = new HashSet<>();
         system.rounds().get(0).updates().forEach(update -> Rewriting.visit(update.value(), parts::add));
         return parts.size();
@@ -72,7 +72,7 @@ class LargeCodeTest {
     private void assertLinear(String statements, int partsPerBranch) {
         Protocol<?> protocol = generated(statements);
 
-        TransitionSystem system = Reader.create().read(protocol).orElseThrow();
+        RoundSystem system = Reader.create().read(protocol).orElseThrow().model();
 
         assertThat(DeepStack.call(() -> size(system))).isLessThan(partsPerBranch * branches());
         Validator.validate(protocol, system, 5, 10);

@@ -155,7 +155,8 @@ class PartsTest {
     }
 
     private static void validate() {
-        Validator.validate(PARTS, Reader.create().read(PARTS).read().orElseThrow(), SEED, CASES);
+        Validator.validate(
+                PARTS, Reader.create().read(PARTS).read().orElseThrow().model(), SEED, CASES);
     }
 
     @Test

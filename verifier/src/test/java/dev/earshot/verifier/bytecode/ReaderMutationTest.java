@@ -44,7 +44,7 @@ class ReaderMutationTest {
     private static boolean isFound(ReaderMutants.Misread wrong) {
         Validator<?> validator = new Validator<>(
                 wrong.protocol(),
-                wrong.reading().read().orElseThrow(),
+                wrong.reading().read().orElseThrow().model(),
                 wrong.reading().constants(),
                 SEED);
         try {
@@ -62,7 +62,8 @@ class ReaderMutationTest {
         ReaderMutants.Misread right = ReaderMutants.right();
 
         assertThat(right.reading().refusals()).isEmpty();
-        Validator.validate(right.protocol(), right.reading().read().orElseThrow(), SEED, FEW);
+        Validator.validate(
+                right.protocol(), right.reading().read().orElseThrow().model(), SEED, FEW);
     }
 
     @Tag("medium")

@@ -7,8 +7,8 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.util.Arrays;
 import java.util.List;
@@ -81,7 +81,8 @@ class SymbolsTest {
 
     @Test
     void every_symbol_of_the_state_has_a_name_of_its_own_at_every_moment() {
-        TransitionSystem system = Reader.create().read(Protocol.of(Called::new)).orElseThrow();
+        RoundSystem system =
+                Reader.create().read(Protocol.of(Called::new)).orElseThrow().model();
 
         assertThat(system.variables().stream()
                         .flatMap(variable -> variable.layout().functions().stream())
@@ -95,6 +96,7 @@ class SymbolsTest {
     void components_of_all_names_are_read_as_they_are() {
         Protocol<Called> protocol = Protocol.of(Called::new);
 
-        Validator.validate(protocol, Reader.create().read(protocol).read().orElseThrow(), SEED, 200);
+        Validator.validate(
+                protocol, Reader.create().read(protocol).read().orElseThrow().model(), SEED, 200);
     }
 }

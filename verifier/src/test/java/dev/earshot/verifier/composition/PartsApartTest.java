@@ -144,7 +144,9 @@ class PartsApartTest {
     void a_proof_for_any_value_is_not_used_for_options() {
         Protocol<Uncounted> whole = Protocol.of(Uncounted::new);
 
-        assertThat(new SequenceRule<>(whole, Reader.create().read(whole).orElseThrow(), Side.SECOND).obstacle())
+        assertThat(new SequenceRule<>(
+                                whole, Reader.create().read(whole).orElseThrow().model(), Side.SECOND)
+                        .obstacle())
                 .hasValue("it takes every value to count in distinct(), and an empty Optional does not");
     }
 

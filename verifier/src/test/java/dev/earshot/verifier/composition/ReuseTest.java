@@ -127,7 +127,9 @@ class ReuseTest {
     }
 
     private static Optional<String> obstacle(Protocol<Waiting> whole) {
-        return new SequenceRule<>(whole, Reader.create().read(whole).orElseThrow(), Side.SECOND).obstacle();
+        return new SequenceRule<>(
+                        whole, Reader.create().read(whole).orElseThrow().model(), Side.SECOND)
+                .obstacle();
     }
 
     @Test

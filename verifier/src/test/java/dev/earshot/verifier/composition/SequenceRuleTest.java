@@ -146,7 +146,9 @@ class SequenceRuleTest {
     }
 
     private static Optional<String> obstacle(Protocol<?> whole) {
-        return new SequenceRule<>(whole, Reader.create().read(whole).orElseThrow(), Side.FIRST).obstacle();
+        return new SequenceRule<>(
+                        whole, Reader.create().read(whole).orElseThrow().model(), Side.FIRST)
+                .obstacle();
     }
 
     @Test

@@ -16,7 +16,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,8 +82,8 @@ class CulpritsTest {
 
     private static final Protocol<Counter> PROTOCOL = Protocol.of(Counter::new);
 
-    private static final TransitionSystem READ =
-            Reader.create().read(PROTOCOL).read().orElseThrow();
+    private static final RoundSystem READ =
+            Reader.create().read(PROTOCOL).read().orElseThrow().model();
 
     private static Schedule schedule(HeardOfSets... rounds) {
         return new Schedule(Counter.class.getName(), Map.of(), List.of(0, 0), List.of(), List.of(), List.of(rounds));

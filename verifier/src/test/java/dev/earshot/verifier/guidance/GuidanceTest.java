@@ -25,14 +25,15 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.Witnessed;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -148,30 +149,30 @@ class GuidanceTest {
         }
     }
 
-    private static TransitionSystem read(Protocol<?> protocol) {
-        return Reader.create().read(protocol).system().orElseThrow();
+    private static RoundSystem read(Protocol<?> protocol) {
+        return Reader.create().read(protocol).system().orElseThrow().model();
     }
 
-    private static TransitionSystem flag(Specification<Flag> claims) {
+    private static RoundSystem flag(Specification<Flag> claims) {
         return read(Protocol.of(Flag::new, claims));
     }
 
-    private static TransitionSystem poll(Specification<Poll> claims) {
+    private static RoundSystem poll(Specification<Poll> claims) {
         return read(Protocol.of(Poll::new, claims));
     }
 
-    private static Obligation obligation(TransitionSystem system, String name) {
+    private static ProofObligation obligation(RoundSystem system, String name) {
         return Obligations.of(system).stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private Outcome outcome(TransitionSystem system, String name) {
+    private Outcome outcome(RoundSystem system, String name) {
         return prover.prove(obligation(system, name).alternatives().get(0));
     }
 
-    private static List<String> premises(TransitionSystem system, String name) {
+    private static List<String> premises(RoundSystem system, String name) {
         return obligation(system, name).alternatives().get(0).hypotheses().stream()
                 .map(Labelled::label)
                 .filter(label -> system.stated().contains(label.replace(", after", "")))
@@ -204,7 +205,7 @@ class GuidanceTest {
 
     @Test
     void a_lemma_has_only_earlier_lemmas_and_no_invariant_at_the_end_of_its_round() {
-        TransitionSystem system = flag(GUIDED);
+        RoundSystem system = flag(GUIDED);
 
         assertThat(premises(system, "lemma for Lower: first")).containsExactly("few");
         assertThat(premises(system, "lemma for Lower: second")).containsExactly("few", "first");
@@ -217,7 +218,7 @@ class GuidanceTest {
 
     @Test
     void guidance_for_a_termination_reaches_all_its_rounds_and_that_for_one_round_only_this_one() {
-        TransitionSystem system = flag(spec -> {
+        RoundSystem system = flag(spec -> {
             GUIDED.specify(spec);
             spec.termination("ends")
                     .when("one is heard", g -> g.forAll(p -> g.heardCount(p) == 1))
@@ -241,7 +242,7 @@ class GuidanceTest {
     @Test
     void lemmas_are_proved_whichever_claims_are_asked_for() {
         assertThat(Obligations.of(flag(GUIDED).withClaims(Set.of("property"))))
-                .extracting(Obligation::claim)
+                .extracting(ProofObligation::claim)
                 .contains("first", "second")
                 .doesNotContain("step");
     }
@@ -250,7 +251,7 @@ class GuidanceTest {
     void a_copy_of_a_specification_keeps_the_guidance_for_what_it_keeps() {
         Protocol<Flag> whole = Protocol.of(Flag::new, GUIDED);
 
-        TransitionSystem part = read(whole.withClaims(spec -> spec.include(whole.spec(), name -> !name.equals("few"))));
+        RoundSystem part = read(whole.withClaims(spec -> spec.include(whole.spec(), name -> !name.equals("few"))));
 
         assertThat(premises(part, "across Lower: step")).containsExactly("second");
         assertThat(read(whole.withClaims(spec -> spec.include(whole.spec(), "few"::equals)))
@@ -317,7 +318,7 @@ class GuidanceTest {
                 g -> g.forAll(p -> !p.marked || g.exists(q -> q.up && !q.id().equals(p.id()))),
                 g -> !g.exists(p -> g.forAll(q -> q.up == p.marked)),
                 g -> g.exists(p -> g.exists(q -> p.up && !q.up)) || g.count(p -> g.exists(q -> q.up != p.up)) == 1);
-        TransitionSystem system = flag(spec -> {
+        RoundSystem system = flag(spec -> {
             for (int i = 0; i < shapes.size(); i++) {
                 spec.property("shape " + i, shapes.get(i));
                 spec.proof("shape " + i).witness((g, q) -> q.marked).witness((g, q) -> q.id().equals(q.inTurn(1)));
@@ -327,7 +328,7 @@ class GuidanceTest {
         });
 
         assertThat(system.claims()).hasSameSizeAs(shapes);
-        for (StatedClaim claim : system.claims()) {
+        for (GuidedClaim claim : system.claims()) {
             Term plain = claim.at().get(0).formula();
             Term goal = Witnessed.goal(claim, claim.at().get(0));
             Sequent same = new Sequent(claim.name(), List.of(), new Labelled("same", Terms.eq(plain, goal)));
@@ -339,8 +340,8 @@ class GuidanceTest {
     @Test
     @Tag("slow")
     void witnesses_give_proofs_that_are_not_found_without() {
-        TransitionSystem plain = poll(Poll::seats);
-        TransitionSystem guided = poll(spec -> {
+        RoundSystem plain = poll(Poll::seats);
+        RoundSystem guided = poll(spec -> {
             Poll.seats(spec);
             Poll.witnesses(spec);
         });
@@ -376,7 +377,7 @@ class GuidanceTest {
     @Test
     @Tag("slow")
     void lemmas_give_a_proof_that_is_not_found_without() {
-        TransitionSystem guided = poll(spec -> {
+        RoundSystem guided = poll(spec -> {
             Poll.tallies(spec);
             Poll.lemmas(spec);
             Poll.premises(spec);

@@ -55,7 +55,7 @@ class UnusedValuesTest {
                                 after.forAll(p -> (p.sum.isPresent() ? p.sum.get() - 1 : otherwise) + 1 > 0)));
         Prover prover = new Prover(Settings.USUAL);
 
-        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
+        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow().model()).stream()
                         .allMatch(each -> prover.proveForAll(each.alternatives().get(0)) instanceof Outcome.Proved))
                 .isEqualTo(isInRange);
     }

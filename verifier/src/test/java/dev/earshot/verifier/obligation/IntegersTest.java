@@ -17,7 +17,7 @@ import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -93,10 +93,11 @@ class IntegersTest {
         }
     }
 
-    private static List<Obligation> obligations(StateClaim<Numbers> property) {
+    private static List<ProofObligation> obligations(StateClaim<Numbers> property) {
         return Obligations.of(Reader.create()
                 .read(Protocol.of(Numbers::new, spec -> spec.property("claimed", property)))
-                .orElseThrow());
+                .orElseThrow()
+                .model());
     }
 
     private static boolean isProved(StateClaim<Numbers> property) {
@@ -132,7 +133,7 @@ class IntegersTest {
                     .when(ValueFaults.noneAltered())
                     .then("none holds the largest", g -> g.none(p -> p.x == Integer.MAX_VALUE));
         });
-        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow()))
+        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow().model()))
                 .filteredOn(each -> each.kind() == Obligation.Kind.LINK)
                 .singleElement()
                 .extracting(each ->
@@ -148,14 +149,15 @@ class IntegersTest {
     }
 
     private static Session.Possibility possibility(StateClaim<Numbers> start) {
-        TransitionSystem system = Reader.create()
+        RoundSystem system = Reader.create()
                 .read(Protocol.of(
                         Numbers::new,
                         spec -> spec.termination("from").from("start", start).then("false", g -> g.n() == 7)))
-                .orElseThrow();
+                .orElseThrow()
+                .model();
         Prover prover = new Prover(Settings.USUAL);
         Session session = new Session(system, prover, SmallestGroups.of(prover, system));
-        return session.possibility(session.obligations().stream()
+        return session.possibility(session.proofObligations().stream()
                 .filter(each -> each.kind() == Obligation.Kind.LINK)
                 .findFirst()
                 .orElseThrow());

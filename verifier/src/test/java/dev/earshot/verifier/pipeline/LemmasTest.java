@@ -52,7 +52,10 @@ class LemmasTest {
                 List.of(),
                 List.of());
 
-        assertThat(lemmas.rounds(Reader.create().read(Protocol.of(Opened::new)).orElseThrow()))
+        assertThat(lemmas.rounds(Reader.create()
+                        .read(Protocol.of(Opened::new))
+                        .orElseThrow()
+                        .model()))
                 .isEqualTo(Map.of("early", "at the start", "late", "after Open and Again"));
     }
 }

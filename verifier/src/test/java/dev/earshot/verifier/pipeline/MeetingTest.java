@@ -142,7 +142,7 @@ class MeetingTest {
     void what_was_explored_is_told_with_parameters_and_rounds() {
         List<Report.Explored> explored = met(among("n < 3", n -> n < 3), List.of(1, 2), "never below zero");
 
-        assertThat(Meeting.notes(explored))
+        assertThat(Meeting.notes(explored).all())
                 .singleElement(as(STRING))
                 .startsWith("explored n=2 f=0 values=3 ")
                 .contains(", n=2 f=1 values=3 ", ", n=3 (nothing, for the constraints exclude it)")
@@ -167,9 +167,9 @@ class MeetingTest {
 
     @Test
     void that_no_run_was_explored_is_told_to_the_author() {
-        List<String> notes = Meeting.notes(met(among("n >= 9", n -> n >= 9), List.of(9, 10), "never below zero"));
+        ReportNotes notes = Meeting.notes(met(among("n >= 9", n -> n >= 9), List.of(9, 10), "never below zero"));
 
-        assertThat(ReportNotes.forAuthors(notes))
+        assertThat(notes.forAuthors())
                 .containsExactly("the proofs were not cross-checked by exploration: n=2 (nothing, for the constraints"
                         + " exclude it), n=3 (nothing, for the constraints exclude it)");
     }

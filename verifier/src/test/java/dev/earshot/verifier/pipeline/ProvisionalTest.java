@@ -22,6 +22,8 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Session;
@@ -29,7 +31,7 @@ import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.store.Results;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,14 +110,17 @@ class ProvisionalTest {
 
     @Test
     void a_counterexample_overrules_a_quick_proof() {
-        TransitionSystem system = Reader.create().read(protocol).system().orElseThrow();
-        Obligation planted = new Obligation(
+        RoundSystem system =
+                Reader.create().read(protocol).system().orElseThrow().model();
+        ProofObligation planted = new ProofObligation(
                 Obligation.Kind.FOLLOWS,
                 "planted",
                 "planted",
                 system.rounds().get(0).where(),
                 0,
                 List.of(provedAndRefuted()),
+                List.of(),
+                Origin.STATEMENT,
                 List.of());
         AtomicBoolean wasProved = new AtomicBoolean();
         try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
@@ -143,17 +148,18 @@ class ProvisionalTest {
 
     @Test
     void a_glance_ahead_changes_neither_outcome_nor_effort() {
-        TransitionSystem system = Reader.create()
+        RoundSystem system = Reader.create()
                 .read(Protocol.of(Sinking::new, spec -> {
                     spec.property("few", g -> g.n() < 100);
                     spec.property("alone", g -> g.n() < 2);
                     spec.property("some", g -> g.count(p -> p.x > 0) <= g.n());
                 }))
                 .system()
-                .orElseThrow();
+                .orElseThrow()
+                .model();
         Prover prover = new Prover(options.proving());
         List<String> kinds = new ArrayList<>();
-        for (Obligation obligation : new Session(system, prover).obligations()) {
+        for (ProofObligation obligation : new Session(system, prover).proofObligations()) {
             List<Sequent> sequent = obligation.alternatives();
             ProofSearch.Goal goal = new ProofSearch.Goal(prover, sequent.get(0));
             goal.glance();

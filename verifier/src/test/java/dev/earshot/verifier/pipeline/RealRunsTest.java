@@ -115,7 +115,8 @@ class RealRunsTest {
         List<Integer> sizes = RealRuns.sizes(groups, options.validationCases());
         var system = Reader.create().read(read).orElseThrow();
         return sizes.stream()
-                .map(size -> new RealRuns<P>(Proved.of(List.of(proved)), system, List.of(), options, () -> false)
+                .map(size -> new RealRuns<P>(
+                                Proved.of(List.of(proved)), system.model(), List.of(), options, () -> false)
                         .of(groups, size, size == RealRuns.ofLongRun(sizes)))
                 .toList();
     }
@@ -251,7 +252,7 @@ class RealRunsTest {
         Report report = verified(spec -> spec.given("large inputs", g -> g.forAll(p -> p.x >= 35)));
 
         assertThat(report.exitCode()).isZero();
-        assertThat(ReportNotes.forAuthors(report.notes()))
+        assertThat(ReportNotes.of(report.notes()).forAuthors())
                 .anyMatch(note -> note.startsWith("the proved claims were not tried on whole runs with n=1 k="));
         assertThat(report.notes()).anyMatch(note -> note.matches("ran .* 0 whole runs, and [1-9]\\d+ rounds agree.*"));
     }

@@ -15,7 +15,7 @@ import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.store.ProtocolCode;
 import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.store.StoredTerm;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 /** The search is not trusted: lemmas that a faulty one might give prove nothing. */
 class StrengtheningTest {
     private static final Protocol<Fuse> FUSE = Protocol.of(Fuse::new);
-    private static final TransitionSystem SYSTEM =
-            Reader.create().read(FUSE).system().orElseThrow();
+    private static final RoundSystem SYSTEM =
+            Reader.create().read(FUSE).system().orElseThrow().model();
     private static final Term CALM = formula(g -> g.none(p -> p.armed || p.fired));
 
     private static Term formula(StateClaim<Fuse> claim) {
@@ -34,6 +34,7 @@ class StrengtheningTest {
                 .read(Protocol.of(Fuse::new, spec -> spec.invariant("any", claim)))
                 .system()
                 .orElseThrow()
+                .model()
                 .claims()
                 .get(0)
                 .at()
@@ -55,7 +56,8 @@ class StrengtheningTest {
                 ProofStore.none(),
                 Optional.empty(),
                 Backend.Inference.PROVE);
-        TransitionSystem system = Reader.create().read(protocol).system().orElseThrow();
+        RoundSystem system =
+                Reader.create().read(protocol).system().orElseThrow().model();
         try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
             Context<Fuse> stated = new Context<>(
                     protocol,

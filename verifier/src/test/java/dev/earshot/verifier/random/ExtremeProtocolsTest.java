@@ -21,6 +21,7 @@ import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.Lateness;
@@ -77,7 +78,9 @@ class ExtremeProtocolsTest {
         assertOfAll(
                 Subject::typed, Long.getLong("seeds.first", 0), Integer.getInteger("seeds.count", 100), protocol -> {
                     Reading reading = Reader.create().read(protocol);
-                    reading.system().ifPresent(system -> checkPremises(protocol, reading, system));
+                    reading.system()
+                            .map(TransitionSystem::model)
+                            .ifPresent(system -> checkPremises(protocol, reading, system));
                 });
 
         assertThat(tally.get("steps")).isGreaterThan(50 * tally.get("protocols"));
@@ -115,9 +118,13 @@ class ExtremeProtocolsTest {
         assertThat(failures).isEmpty();
     }
 
-    private void checkPremises(Protocol<?> protocol, Reading reading, TransitionSystem system) {
+    private void checkPremises(Protocol<?> protocol, Reading reading, RoundSystem system) {
         int steps = new PremiseCheck<>(
-                        protocol, reading.read().orElseThrow(), reading.orElseThrow(), system, Obligations.of(system))
+                        protocol,
+                        reading.read().orElseThrow().model(),
+                        reading.orElseThrow().model(),
+                        system,
+                        Obligations.of(system))
                 .run(reading.constants(), 1, 2_000, () -> false);
         tally.merge("steps", steps, Integer::sum);
         tally.merge("protocols", 1, Integer::sum);
@@ -127,7 +134,8 @@ class ExtremeProtocolsTest {
         Reader reader = Reader.create();
         Reading reading = reader.read(protocol);
         Prover prover = new Prover(Settings.USUAL);
-        TransitionSystem system = RoutineInvariants.added(reader, protocol, reading.orElseThrow(), prover);
+        RoundSystem system =
+                RoutineInvariants.added(reader, protocol, reading.orElseThrow().model(), prover);
         boolean isProved = Obligations.of(system).stream()
                 .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
         List<Integer> breaking = INPUTS.stream()

@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.nio.file.Files;
@@ -77,8 +78,8 @@ class RandomFoldsTest {
         for (Subject subject : subjects) {
             Protocol<?> protocol = Protocol.of(classes.loadClass(subject.name()), Map.of());
             try {
-                Optional<TransitionSystem> system =
-                        Reader.create().read(protocol).read();
+                Optional<RoundSystem> system =
+                        Reader.create().read(protocol).read().map(TransitionSystem::model);
                 system.ifPresent(it -> Validator.validate(protocol, it, subject.seed(), 80));
                 read += system.isPresent() ? 1 : 0;
             } catch (AssertionError | RuntimeException failure) {

@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
@@ -69,8 +70,8 @@ class RandomOwnersTest {
         for (Subject subject : subjects) {
             Protocol<?> protocol = Protocol.of(classes.loadClass(subject.name()), Map.of());
             try {
-                Optional<TransitionSystem> system =
-                        Reader.create().read(protocol).read();
+                Optional<RoundSystem> system =
+                        Reader.create().read(protocol).read().map(TransitionSystem::model);
                 if (failsInARun(protocol, subject.seed())) {
                     faulty++;
                     assertThat(system.isEmpty())

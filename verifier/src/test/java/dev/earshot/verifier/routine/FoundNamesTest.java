@@ -12,8 +12,8 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -37,11 +37,12 @@ class FoundNamesTest {
 
     private static List<String> found(Specification<Following> claims, Set<String> asked) {
         Protocol<Following> protocol = Protocol.of(Following::new, claims);
-        TransitionSystem system = Reader.create().read(protocol).orElseThrow().withClaims(asked);
+        RoundSystem system =
+                Reader.create().read(protocol).orElseThrow().model().withClaims(asked);
         return RoutineInvariants.added(Reader.create(), protocol, system, new Prover(Settings.USUAL))
                 .presence()
                 .stream()
-                .map(StatedClaim::name)
+                .map(GuidedClaim::name)
                 .toList();
     }
 

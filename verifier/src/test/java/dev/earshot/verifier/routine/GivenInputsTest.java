@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -53,12 +54,11 @@ class GivenInputsTest {
 
     private static <P extends RoundProcess<?, ?>> boolean isInitProved(Supplier<P> process, StateClaim<P> given) {
         Protocol<P> protocol = Protocol.of(process, spec -> spec.given("small", given));
-        List<Obligation> obligations =
-                Obligations.ofOperations(GivenInputs.assumed(
-                                protocol, Reader.create().read(protocol).orElseThrow()))
-                        .stream()
-                        .filter(each -> each.kind() == Obligation.Kind.IN_RANGE)
-                        .toList();
+        List<ProofObligation> obligations = Obligations.ofOperations(GivenInputs.assumed(
+                        protocol, Reader.create().read(protocol).orElseThrow().model()))
+                .stream()
+                .filter(each -> each.kind() == Obligation.Kind.IN_RANGE)
+                .toList();
         assertThat(obligations).hasSize(1);
         return new Prover(Settings.USUAL)
                         .glance(obligations.get(0).alternatives().get(0))

@@ -19,15 +19,16 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Cell;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Presence;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.Lateness;
 import java.util.List;
@@ -104,7 +105,7 @@ class PremiseOrderTest {
     private static boolean isProved(Protocol<?> protocol) {
         Prover prover = new Prover(Settings.USUAL);
         return Obligations.of(GivenInputs.assumed(
-                        protocol, Reader.create().read(protocol).orElseThrow()))
+                        protocol, Reader.create().read(protocol).orElseThrow().model()))
                 .stream()
                 .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
     }
@@ -163,22 +164,20 @@ class PremiseOrderTest {
                 .allSatisfy(round -> assertThat(round.obstacle().orElseThrow()).contains("Only does not overflow"));
     }
 
-    private static int steps(
-            Protocol<?> protocol, TransitionSystem read, TransitionSystem proved, List<Obligation> all) {
+    private static int steps(Protocol<?> protocol, RoundSystem read, RoundSystem proved, List<ProofObligation> all) {
         return new PremiseCheck<>(protocol, read, proved, proved, all).run(Set.of(), 1, 2_000, () -> false);
     }
 
     /** Checks the premises with a fault planted in the obligations of one origin. */
-    private static int steps(
-            Protocol<?> protocol, Origin origin, BiFunction<TransitionSystem, Sequent, Sequent> fault) {
+    private static int steps(Protocol<?> protocol, Origin origin, BiFunction<RoundSystem, Sequent, Sequent> fault) {
         Reading reading = Reader.create().read(protocol);
-        TransitionSystem system = reading.orElseThrow();
+        RoundSystem system = reading.orElseThrow().model();
         return steps(
                 protocol,
-                reading.read().orElseThrow(),
+                reading.read().orElseThrow().model(),
                 system,
                 Obligations.of(GivenInputs.assumed(protocol, system)).stream()
-                        .map(each -> Origin.of(each) == origin
+                        .map(each -> each.origin() == origin
                                 ? Obligations.rewritten(each, it -> fault.apply(system, it))
                                 : each)
                         .toList());
@@ -192,8 +191,8 @@ class PremiseOrderTest {
 
     @Test
     void steps_catch_a_given_that_is_simplified_too_far() {
-        TransitionSystem read = Reader.create().read(TICKET).read().orElseThrow();
-        TransitionSystem faulty = Presence.use(read, Set.of());
+        RoundSystem read = Reader.create().read(TICKET).read().orElseThrow().model();
+        RoundSystem faulty = Presence.use(read, Set.of());
 
         assertThatThrownBy(() -> steps(TICKET, read, faulty, Obligations.of(faulty)))
                 .hasMessageContaining("\"small\" is true, but not so its simplified form");
@@ -231,11 +230,11 @@ class PremiseOrderTest {
 
     @Test
     void a_premise_about_a_later_stage_is_refused() {
-        TransitionSystem system = Reader.create().read(ALTERED).orElseThrow();
-        StatedClaim typed = system.claims().get(0);
+        RoundSystem system = Reader.create().read(ALTERED).orElseThrow().model();
+        GuidedClaim typed = system.claims().get(0);
         StatedClaim.At later =
                 new StatedClaim.At(1, system.after(1, typed.at().get(0).formula()), List.of());
-        StatedClaim planted = new StatedClaim(typed.kind(), "planted", typed.where(), List.of(later));
+        GuidedClaim planted = new GuidedClaim(typed.kind(), "planted", typed.where(), List.of(later));
 
         assertThatThrownBy(() -> Obligations.of(system.withFound(List.of(planted))))
                 .hasMessageContaining("is about ROUND_START, and rests on what is known only at ROUND_END");

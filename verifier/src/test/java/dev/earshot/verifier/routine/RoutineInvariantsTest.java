@@ -15,10 +15,11 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.HashMap;
 import java.util.List;
@@ -43,15 +44,16 @@ class RoutineInvariantsTest {
         return Protocol.of(type, parameters);
     }
 
-    private static TransitionSystem strengthened(Protocol<?> protocol) {
-        return RoutineInvariants.added(READER, protocol, READER.read(protocol).orElseThrow(), PROVER);
+    private static RoundSystem strengthened(Protocol<?> protocol) {
+        return RoutineInvariants.added(
+                READER, protocol, READER.read(protocol).orElseThrow().model(), PROVER);
     }
 
-    private static List<String> found(TransitionSystem system) {
-        return system.presence().stream().map(StatedClaim::name).toList();
+    private static List<String> found(RoundSystem system) {
+        return system.presence().stream().map(GuidedClaim::name).toList();
     }
 
-    private static List<Obligation> open(TransitionSystem system) {
+    private static List<ProofObligation> open(RoundSystem system) {
         List<Need> all = Obligations.ofOperations(system).stream()
                 .map(each -> new Need(each, Set.of()))
                 .toList();
@@ -89,7 +91,7 @@ class RoutineInvariantsTest {
     @ParameterizedTest
     @MethodSource("simpleCounters")
     void the_bounds_that_close_all_overflows_are_found_and_no_others(Class<?> type, List<String> bounds) {
-        TransitionSystem system = strengthened(protocol(type));
+        RoundSystem system = strengthened(protocol(type));
 
         assertThat(found(system)).isEqualTo(bounds);
         assertThat(open(system)).isEmpty();
@@ -145,8 +147,8 @@ class RoutineInvariantsTest {
     @ParameterizedTest
     @MethodSource("twins")
     void a_real_overflow_stays_open_and_is_explained(Class<?> type, String cause, String cure) {
-        TransitionSystem system = strengthened(protocol(type));
-        List<Obligation> open = open(system);
+        RoundSystem system = strengthened(protocol(type));
+        List<ProofObligation> open = open(system);
 
         assertThat(open).isNotEmpty();
         Overflows.Explanation explanation = Overflows.explained(system, open.get(0));
@@ -173,7 +175,7 @@ class RoutineInvariantsTest {
         Protocol<Silences> protocol =
                 Protocol.of(Silences::new, spec -> spec.invariant("mine", g -> g.forAll(p -> p.count <= g.phase())));
 
-        TransitionSystem system = strengthened(protocol);
+        RoundSystem system = strengthened(protocol);
 
         assertThat(found(system)).isEmpty();
         assertThat(RoutineInvariants.notes(system))
@@ -185,7 +187,10 @@ class RoutineInvariantsTest {
     void no_solver_is_needed_where_no_operation_reads_an_integer_of_the_state() {
         Protocol<?> protocol = protocol(Counters.IntBallots.class);
 
-        assertThat(RoutineInvariants.of(READER, protocol, READER.read(protocol).orElseThrow())
+        assertThat(RoutineInvariants.of(
+                                READER,
+                                protocol,
+                                READER.read(protocol).orElseThrow().model())
                         .isNeedless())
                 .isTrue();
     }
@@ -196,7 +201,7 @@ class RoutineInvariantsTest {
                 Silences::new,
                 spec -> spec.step("slow", (before, after) -> before.forAll(p -> after.at(p).copy - 1 <= p.count)));
 
-        TransitionSystem system = strengthened(protocol);
+        RoundSystem system = strengthened(protocol);
 
         assertThat(found(system)).containsExactly("0 <= count <= phase", "0 <= copy");
         assertThat(open(system)).isEmpty();
@@ -204,7 +209,7 @@ class RoutineInvariantsTest {
 
     @Test
     void a_guess_that_would_help_but_is_false_is_dropped() {
-        TransitionSystem system = READER.read(protocol(Silences.class)).orElseThrow();
+        RoundSystem system = READER.read(protocol(Silences.class)).orElseThrow().model();
         Cell count = Cell.ofState(system).get(0);
         List<Need> open = Need.reading(
                 List.of(count), Obligation.Kind.IN_RANGE, Obligations.ofOperations(system), new Flow(system));

@@ -16,7 +16,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -62,10 +62,10 @@ class SurvivorsTest {
     private static List<String> found(Protocol<?> protocol) {
         Reader reader = Reader.create();
         return RoutineInvariants.added(
-                        reader, protocol, reader.read(protocol).orElseThrow(), new Prover(Settings.USUAL))
+                        reader, protocol, reader.read(protocol).orElseThrow().model(), new Prover(Settings.USUAL))
                 .presence()
                 .stream()
-                .map(StatedClaim::name)
+                .map(GuidedClaim::name)
                 .toList();
     }
 

@@ -10,13 +10,14 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ class SessionTest {
         }
     }
 
-    private final TransitionSystem system = Reader.create()
+    private final RoundSystem system = Reader.create()
             .read(Protocol.of(Counting::new, spec -> {
                 spec.invariant("busy is no more than steps", g -> g.forAll(p -> p.busy <= p.steps));
                 spec.invariant("steps are few", g -> g.forAll(p -> p.steps <= 3));
@@ -74,11 +75,12 @@ class SessionTest {
                 spec.property("busy is tiny", g -> g.forAll(p -> p.busy < 3));
             }))
             .system()
-            .orElseThrow();
+            .orElseThrow()
+            .model();
     private final Prover prover = new Prover(Settings.USUAL);
     private final Session session = new Session(system, prover);
 
-    private static Obligation of(List<Obligation> obligations, String claim) {
+    private static ProofObligation of(List<ProofObligation> obligations, String claim) {
         return obligations.stream()
                 .filter(each -> each.claim().equals(claim))
                 .findFirst()
@@ -86,7 +88,7 @@ class SessionTest {
     }
 
     private Outcome outcome(String claim, String... invariants) {
-        Obligation obligation = of(session.obligations(Set.of(invariants)), claim);
+        ProofObligation obligation = of(Obligations.of(session.model().withInvariants(Set.of(invariants))), claim);
         return session.prove(obligation.alternatives().get(0));
     }
 
@@ -96,21 +98,21 @@ class SessionTest {
                 .isInstanceOf(Outcome.Proved.class);
         assertThat(outcome("busy is small", "busy is no more than steps")).isInstanceOf(Outcome.Refuted.class);
         assertThat(outcome("busy is small", "steps are few")).isInstanceOf(Outcome.Refuted.class);
-        assertThat(session.obligations(Set.of("steps are few")))
-                .extracting(Obligation::claim)
+        assertThat(Obligations.of(session.model().withInvariants(Set.of("steps are few"))))
+                .extracting(ProofObligation::claim)
                 .doesNotContain("busy is no more than steps", "nobody gets to two");
     }
 
     @Test
     void a_proof_tells_which_of_its_hypotheses_are_enough() {
-        Obligation obligation = of(session.obligations(), "busy is small");
+        ProofObligation obligation = of(session.proofObligations(), "busy is small");
         Sequent sequent = obligation.alternatives().get(0);
 
         List<Labelled> needed = session.needed(sequent, (Outcome.Proved) session.prove(sequent));
 
         assertThat(sequent.hypotheses()).hasSizeGreaterThan(needed.size());
         assertThat(session.prove(new Sequent("again", needed, sequent.goal()))).isInstanceOf(Outcome.Proved.class);
-        Set<String> stated = session.system().stated();
+        Set<String> stated = session.model().stated();
         List<Labelled> optional =
                 needed.stream().filter(each -> stated.contains(each.label())).toList();
         assertThat(optional).isNotEmpty();
@@ -125,14 +127,15 @@ class SessionTest {
     /** Those that share their premises are searched together; each must be found as small a counterexample as on its own. */
     @Test
     void small_groups_say_of_many_obligations_together_what_they_say_of_each() {
-        List<Obligation> obligations = session.obligations(Set.of("busy is no more than steps", "not three alike"));
-        Map<Obligation, SmallGroups> together;
+        List<ProofObligation> obligations =
+                Obligations.of(session.model().withInvariants(Set.of("busy is no more than steps", "not three alike")));
+        Map<ProofObligation, SmallGroups> together;
         try (Workers workers = new Workers(2, (done, total, task) -> {})) {
-            together = session.small(workers, obligations);
+            together = session.screened(workers, obligations);
         }
 
         int refuted = 0;
-        for (Obligation obligation : obligations) {
+        for (ProofObligation obligation : obligations) {
             OptionalInt alone = OptionalInt.empty();
             for (int n = 1; n <= LARGEST && alone.isEmpty(); n++) {
                 if (prover.refute(obligation.alternatives().get(0), n) instanceof SearchResult.Found) {
@@ -157,17 +160,18 @@ class SessionTest {
 
         assertThat(claims).contains("busy is no more than steps", "steps are few", "busy is small");
         assertThat(claims).doesNotContain("nobody gets to two", "not three alike", "busy is tiny");
-        Obligation small = of(session.obligations(), "busy is small");
-        Obligation tiny = of(session.obligations(), "busy is tiny");
+        ProofObligation small = of(session.proofObligations(), "busy is small");
+        ProofObligation tiny = of(session.proofObligations(), "busy is tiny");
         assertThat(session.remembered(small.alternatives().get(0))).isPresent();
         assertThat(session.remembered(tiny.alternatives().get(0))).isEmpty();
     }
 
     @Test
     void a_counterexample_counts_more_than_a_proof_that_is_remembered() {
-        Sequent tiny = of(session.obligations(), "busy is tiny").alternatives().get(0);
+        Sequent tiny =
+                of(session.proofObligations(), "busy is tiny").alternatives().get(0);
         Sequent small =
-                of(session.obligations(), "busy is small").alternatives().get(0);
+                of(session.proofObligations(), "busy is small").alternatives().get(0);
         Sequent wrong = new Sequent("busy is tiny", List.of(), tiny.goal());
 
         session.remember(wrong, (Outcome.Proved) session.prove(small));

@@ -63,7 +63,8 @@ class ByPositionsTest {
         Sequent sequent =
                 Obligations.of(Reader.create()
                                 .read(Protocol.of(DiskPaxos.class, Map.of()))
-                                .orElseThrow())
+                                .orElseThrow()
+                                .model())
                         .stream()
                         .filter(each -> each.name().equals("Load keeps: HInv6 later ballots"))
                         .findFirst()

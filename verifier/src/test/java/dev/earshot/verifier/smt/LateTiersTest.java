@@ -149,7 +149,7 @@ class LateTiersTest {
     }
 
     private static Sequent step(Protocol<?> protocol) {
-        return Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
+        return Obligations.of(Reader.create().read(protocol).orElseThrow().model()).stream()
                 .filter(each -> each.kind() == Obligation.Kind.STEP)
                 .findFirst()
                 .orElseThrow()

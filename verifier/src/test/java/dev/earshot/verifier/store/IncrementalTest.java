@@ -14,7 +14,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.store.EditedSource.Edit;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +135,7 @@ class IncrementalTest {
                                 && list.size() > 1
                                 && list.get(0) instanceof Sequent.Labelled,
                 "numbers", Integer.class::isInstance,
-                "claims", input -> input instanceof StatedClaim || input instanceof ReachableCode.Digest);
+                "claims", input -> input instanceof GuidedClaim || input instanceof ReachableCode.Digest);
 
         assertThat(differs(history, input -> false)).isFalse();
         faults.forEach(

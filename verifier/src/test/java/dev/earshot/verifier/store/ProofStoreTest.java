@@ -17,8 +17,9 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.TransitionSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,12 +123,13 @@ class ProofStoreTest {
 
     /** Where the only obligation of the specification has its proof. */
     private Path proof(Specification<Own> specification) {
-        Obligation obligation = Obligations.of(Reader.create()
+        ProofObligation obligation = Obligations.of(Reader.create()
                         .read(Protocol.of(Own::new, specification))
-                        .orElseThrow())
+                        .orElseThrow()
+                        .model())
                 .get(0);
         return ProofStore.in(folder)
-                .place(obligation, ToyBudget.options(1).proving())
+                .place(obligation.view(), ToyBudget.options(1).proving())
                 .orElseThrow();
     }
 
@@ -271,10 +273,14 @@ class ProofStoreTest {
         Reader.create()
                 .read(Protocol.of(Own::new, wrong))
                 .system()
+                .map(TransitionSystem::model)
                 .map(Obligations::of)
                 .orElseThrow()
                 .forEach(each -> ProofStore.keep(
-                        ProofStore.in(folder).place(each, options.proving()).orElseThrow(), 1));
+                        ProofStore.in(folder)
+                                .place(each.view(), options.proving())
+                                .orElseThrow(),
+                        1));
 
         assertThatThrownBy(() -> verify(wrong, options)).isInstanceOfSatisfying(Disagreement.class, disagreement -> {
             assertThat(disagreement.claim()).isEqualTo("agreement");
@@ -290,10 +296,13 @@ class ProofStoreTest {
             spec.property("there are less than a hundred", g -> g.n() < 100);
         });
         Options options = ToyBudget.options(1);
-        Reader.create().read(protocol).system().map(Obligations::of).orElseThrow().stream()
+        Reader.create().read(protocol).system().map(TransitionSystem::model).map(Obligations::of).orElseThrow().stream()
                 .filter(each -> each.claim().equals("nobody owes"))
                 .forEach(each -> ProofStore.keep(
-                        ProofStore.in(folder).place(each, options.proving()).orElseThrow(), 1));
+                        ProofStore.in(folder)
+                                .place(each.view(), options.proving())
+                                .orElseThrow(),
+                        1));
 
         Report report = new Verifier(options, Progress.none(), Reader.create(), ProofStore.in(folder)).verify(protocol);
 

@@ -15,7 +15,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.structure.Meter;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -106,8 +106,8 @@ class BudgetsTest {
         return worker(work, g -> g.forAll(p -> 0 <= p.x && p.x < 8));
     }
 
-    private static TransitionSystem read(Work work) {
-        return Reader.create().read(worker(work)).orElseThrow();
+    private static RoundSystem read(Work work) {
+        return Reader.create().read(worker(work)).orElseThrow().model();
     }
 
     @Test
@@ -192,7 +192,7 @@ class BudgetsTest {
 
     @Test
     void a_round_with_few_cases_and_a_stored_list_still_meets_a_large_group() {
-        TransitionSystem idle = read(Work.IDLE);
+        RoundSystem idle = read(Work.IDLE);
         Validator<Worker> validator = new Validator<>(
                 worker(Work.WRONG_IN_LARGE_GROUPS), Part.of(idle, idle).get(0), List.of(), 1);
 

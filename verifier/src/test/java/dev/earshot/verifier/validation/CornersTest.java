@@ -11,10 +11,11 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,14 +27,14 @@ class CornersTest {
 
     private static final Protocol<Corners> CORNERS = Protocol.of(() -> new Corners(1));
 
-    private static Validator.Result validate(TransitionSystem system, Set<Object> constants) {
+    private static Validator.Result validate(RoundSystem system, Set<Object> constants) {
         Validator<Corners> validator = new Validator<>(CORNERS, system, constants, SEED);
         validator.runRandom(Validator.CASES);
         return validator.result();
     }
 
     /** A reader that did not see what the code says of the field. */
-    private static TransitionSystem blindTo(Layout.Update blind, TransitionSystem system) {
+    private static RoundSystem blindTo(Layout.Update blind, RoundSystem system) {
         RoundRelation round = system.rounds().get(0);
         List<Layout.Update> updates = new ArrayList<>(round.updates());
         updates.set(updates.indexOf(blind), new Layout.Update(blind.function(), blind.arguments(), Literal.FALSE));
@@ -44,7 +45,7 @@ class CornersTest {
     @Test
     void no_corner_of_the_code_is_so_far_that_what_was_not_read_of_it_goes_unseen() {
         Reading reading = Reader.create().read(CORNERS);
-        TransitionSystem system = reading.read().orElseThrow();
+        RoundSystem system = reading.read().orElseThrow().model();
         int corners = 0;
 
         for (Layout.Update update : system.rounds().get(0).updates()) {
@@ -65,7 +66,7 @@ class CornersTest {
 
     @Test
     void ends_of_types_and_powers_of_two_are_drawn_where_nothing_mentions_them() {
-        TransitionSystem system = Reader.create().read(CORNERS).read().orElseThrow();
+        RoundSystem system = Reader.create().read(CORNERS).read().orElseThrow().model();
         Set<String> unmentioned = Set.of("endOfInt", "endOfShort", "beyondInt");
         int corners = 0;
 
@@ -84,9 +85,9 @@ class CornersTest {
     @Test
     void a_corner_of_a_claim_is_found_by_a_constant_that_only_the_class_file_has() {
         Reading reading = Reader.create().read(CORNERS);
-        TransitionSystem system = reading.read().orElseThrow();
-        StatedClaim claim = system.claims().get(0);
-        StatedClaim blind = new StatedClaim(
+        RoundSystem system = reading.read().orElseThrow().model();
+        GuidedClaim claim = system.claims().get(0);
+        GuidedClaim blind = new GuidedClaim(
                 claim.kind(), claim.name(), claim.where(), List.of(new StatedClaim.At(0, Literal.TRUE, List.of())));
 
         assertThatThrownBy(() -> validate(Systems.with(system, system.rounds(), List.of(blind)), reading.constants()))
@@ -99,7 +100,7 @@ class CornersTest {
     void what_was_read_rightly_is_not_objected_to_in_any_corner() {
         Reading reading = Reader.create().read(CORNERS);
 
-        Validator.Result result = validate(reading.read().orElseThrow(), reading.constants());
+        Validator.Result result = validate(reading.read().orElseThrow().model(), reading.constants());
 
         assertThat(result.outOfRange()).isZero();
         assertThat(result.impossible()).isZero();
@@ -116,7 +117,8 @@ class CornersTest {
     void what_arithmetic_that_leaves_its_type_gives_is_not_compared_but_counted() {
         Protocol<?> doubling = Protocol.of(Doubling::new);
         Reading reading = Reader.create().read(doubling);
-        Validator<?> validator = new Validator<>(doubling, reading.read().orElseThrow(), reading.constants(), SEED);
+        Validator<?> validator =
+                new Validator<>(doubling, reading.read().orElseThrow().model(), reading.constants(), SEED);
 
         assertThatCode(() -> validator.runRandom(300)).doesNotThrowAnyException();
 
@@ -127,11 +129,11 @@ class CornersTest {
     @Test
     void arithmetic_that_leaves_its_type_hides_no_error_where_it_does_not() {
         Protocol<?> doubling = Protocol.of(Doubling::new);
-        TransitionSystem system = Reader.create().read(doubling).read().orElseThrow();
+        RoundSystem system = Reader.create().read(doubling).read().orElseThrow().model();
         RoundRelation round = system.rounds().get(0);
         Layout.Update real = round.updates().get(0);
         Term wrong = Terms.add(real.value(), Terms.integer(1));
-        TransitionSystem off = Systems.with(
+        RoundSystem off = Systems.with(
                 system,
                 Systems.relation(
                         round,

@@ -2,11 +2,11 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,19 +36,19 @@ final class Systems {
                 of.branches());
     }
 
-    static TransitionSystem with(TransitionSystem of, RoundRelation round) {
+    static RoundSystem with(RoundSystem of, RoundRelation round) {
         List<RoundRelation> rounds = new ArrayList<>(of.rounds());
         rounds.set(round.index(), round);
         return with(of, rounds, of.claims());
     }
 
-    static TransitionSystem with(TransitionSystem of, List<RoundRelation> rounds, List<StatedClaim> claims) {
+    static RoundSystem with(RoundSystem of, List<RoundRelation> rounds, List<GuidedClaim> claims) {
         return with(of, of.initial(), rounds, claims);
     }
 
-    static TransitionSystem with(
-            TransitionSystem of, InitialState initial, List<RoundRelation> rounds, List<StatedClaim> claims) {
-        return new TransitionSystem(
+    static RoundSystem with(
+            RoundSystem of, InitialState initial, List<RoundRelation> rounds, List<GuidedClaim> claims) {
+        return new RoundSystem(
                 of.name(),
                 of.variables(),
                 of.parameters(),
@@ -59,6 +59,7 @@ final class Systems {
                 of.assumptions(),
                 of.enforced(),
                 claims,
-                of.terminations());
+                of.terminations(),
+                of.sequencing());
     }
 }

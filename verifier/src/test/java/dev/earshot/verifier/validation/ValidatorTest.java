@@ -24,11 +24,12 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Coin;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,14 +45,14 @@ class ValidatorTest {
 
     private static final Protocol<?> RULE = Protocol.of(() -> new ToyOneThirdRule<Integer>());
 
-    private static TransitionSystem read(Protocol<?> protocol) {
-        return Reader.create().read(protocol).orElseThrow();
+    private static RoundSystem read(Protocol<?> protocol) {
+        return Reader.create().read(protocol).orElseThrow().model();
     }
 
     /** The system with one operator changed in one formula, with a word on which. */
-    private record Mutant(String what, TransitionSystem system) {}
+    private record Mutant(String what, RoundSystem system) {}
 
-    private static List<Mutant> mutants(TransitionSystem system) {
+    private static List<Mutant> mutants(RoundSystem system) {
         List<Mutant> mutants = new ArrayList<>();
         for (RoundRelation round : system.rounds()) {
             for (Term sends : Mutations.of(round.sends())) {
@@ -71,12 +72,12 @@ class ValidatorTest {
             }
         }
         for (int i = 0; i < system.claims().size(); i++) {
-            StatedClaim claim = system.claims().get(i);
+            GuidedClaim claim = system.claims().get(i);
             StatedClaim.At at = claim.at().get(0);
             for (Term formula : Mutations.of(at.formula())) {
-                List<StatedClaim> claims = new ArrayList<>(system.claims());
+                List<GuidedClaim> claims = new ArrayList<>(system.claims());
                 StatedClaim.At changed = new StatedClaim.At(at.round(), formula, at.defined());
-                claims.set(i, new StatedClaim(claim.kind(), claim.name(), claim.where(), List.of(changed)));
+                claims.set(i, new GuidedClaim(claim.kind(), claim.name(), claim.where(), List.of(changed)));
                 mutants.add(new Mutant(claim.name() + ": " + formula, Systems.with(system, system.rounds(), claims)));
             }
         }
@@ -142,7 +143,7 @@ class ValidatorTest {
     @Test
     void what_arrives_altered_is_compared_and_what_was_sent_taken_for_it_is_seen() {
         for (Protocol<?> protocol : altered()) {
-            TransitionSystem system = read(protocol);
+            RoundSystem system = read(protocol);
 
             Validator.validate(protocol, system, SEED, CASES / 2);
 
@@ -181,10 +182,10 @@ class ValidatorTest {
 
     @Test
     void a_forgotten_obligation_is_seen() {
-        TransitionSystem system = read(RULE);
+        RoundSystem system = read(RULE);
         RoundRelation vote = system.rounds().get(0);
         List<Definedness> none = new ArrayList<>();
-        TransitionSystem forgetful = Systems.with(system, Systems.relation(vote, Literal.FALSE, vote.updates(), none));
+        RoundSystem forgetful = Systems.with(system, Systems.relation(vote, Literal.FALSE, vote.updates(), none));
 
         assertThatThrownBy(() -> Validator.validate(RULE, forgetful, SEED, CASES))
                 .isInstanceOf(AssertionError.class)
@@ -193,7 +194,7 @@ class ValidatorTest {
 
     @Test
     void an_obligation_that_is_false_where_nothing_is_thrown_is_seen() {
-        TransitionSystem system = read(RULE);
+        RoundSystem system = read(RULE);
         RoundRelation vote = system.rounds().get(0);
         Definedness real = vote.defined().get(0);
         Definedness wrong = new Definedness(
@@ -204,8 +205,7 @@ class ValidatorTest {
                 real.process(),
                 Terms.not(real.condition()),
                 true);
-        TransitionSystem strict =
-                Systems.with(system, Systems.relation(vote, vote.sends(), vote.updates(), List.of(wrong)));
+        RoundSystem strict = Systems.with(system, Systems.relation(vote, vote.sends(), vote.updates(), List.of(wrong)));
 
         assertThatThrownBy(() -> Validator.validate(RULE, strict, SEED, CASES))
                 .isInstanceOf(AssertionError.class)
@@ -219,7 +219,10 @@ class ValidatorTest {
 
     private static <P extends RoundProcess<?, ?>> void sharesCases(Protocol<P> rule) {
         Reading reading = Reader.create().read(rule);
-        List<Part> claims = Part.of(reading.read().orElseThrow(), reading.orElseThrow()).stream()
+        List<Part> claims = Part.of(
+                        reading.read().orElseThrow().model(),
+                        reading.orElseThrow().model())
+                .stream()
                 .filter(part -> part.round().isEmpty())
                 .toList();
         List<Validator<P>> together = claims.stream()
@@ -239,7 +242,7 @@ class ValidatorTest {
 
     @Test
     void a_case_is_the_same_for_the_same_seed() {
-        TransitionSystem system = read(RULE);
+        RoundSystem system = read(RULE);
 
         assertThat(Validator.validate(RULE, system, SEED, 50)).isEqualTo(Validator.validate(RULE, system, SEED, 50));
     }
@@ -281,7 +284,7 @@ class ValidatorTest {
     @Test
     void coins_of_init_that_are_swapped_or_never_tossed_are_seen() {
         Protocol<Drawn> protocol = Protocol.of(Drawn::new);
-        TransitionSystem system = read(protocol);
+        RoundSystem system = read(protocol);
         InitialState start = system.initial();
         Coin first = start.coins().get(0);
         Coin second = start.coins().get(1);

@@ -18,7 +18,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.variation.Lateness.OfRound;
 import java.util.List;
 import java.util.Optional;
@@ -405,7 +405,7 @@ class LatenessTest {
     private static <P extends RoundProcess<?, ?>> void assertCaught(
             Supplier<P> maker, StateClaim<P> claim, String wronglyProved) {
         Protocol<P> protocol = Protocol.of(maker, (Spec<P> spec) -> spec.invariant("it", claim));
-        TransitionSystem system = Reader.create().read(protocol).orElseThrow();
+        RoundSystem system = Reader.create().read(protocol).orElseThrow().model();
         List<LateMessages.Monotone> growth = system.variables().stream()
                 .flatMap(field -> field.functions().stream())
                 .flatMap(LateMessages.Monotone::bothWays)
@@ -423,7 +423,7 @@ class LatenessTest {
     void runs_catch_a_false_premise_on_earlier_states() {
         Protocol<Echoing> protocol =
                 Protocol.of(Echoing::new, (Spec<Echoing> spec) -> spec.assume(ValueFaults.atMostAltered(p -> p.n())));
-        TransitionSystem system = Reader.create().readLate(protocol).orElseThrow();
+        RoundSystem system = Reader.create().readLate(protocol).orElseThrow().model();
         List<LateMessages.Monotone> untrue = LateMessages.Monotone.bothWays(system.variables().stream()
                         .flatMap(field -> field.functions().stream())
                         .filter(it -> it.name().equals("turning"))

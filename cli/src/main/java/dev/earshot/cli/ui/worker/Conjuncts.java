@@ -41,7 +41,7 @@ final class Conjuncts {
         int at = form.number("at", 0, loaded.draft().rounds().size());
         Optional<Culprits> culprits = read.computeIfAbsent(
                 List.of(protocol.type(), protocol.parameters()),
-                key -> Reader.create().read(protocol).read().map(Culprits::new));
+                key -> Reader.create().read(protocol).read().map(it -> new Culprits(it.model())));
         List<Json> parts = new ArrayList<>();
         for (Trace trace :
                 breaking(protocol, loaded.schedule(at), claim, loaded.draft().offset() + at)) {

@@ -5,14 +5,13 @@ import dev.earshot.cli.options.ValueText;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.lockstep.RecordedCoins.Toss;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
@@ -244,11 +243,10 @@ final class Loaded {
 
     /** A message of this round, counted from 0. */
     Object lie(int round, String text) {
-        Class<?> kind = protocol.rounds().get(RoundOrder.of(protocol.rounds()).place(round));
+        Class<?> kind = protocol.rounds().get(protocol.roundOrder().place(round));
         Object lie = ValueText.parse(
                 text,
-                Inside.messages(protocol, scope)
-                        .get(RoundOrder.of(protocol.rounds()).place(round)),
+                Inside.messages(protocol, scope).get(protocol.roundOrder().place(round)),
                 draft.n(),
                 comparators(protocol),
                 "a message of " + kind.getSimpleName());

@@ -3,7 +3,6 @@ package dev.earshot.cli.ui.worker;
 import dev.earshot.cli.options.ValueText;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.diagram.Cell;
 import dev.earshot.specs.diagram.Diagram;
 import dev.earshot.specs.diagram.RunView;
@@ -63,7 +62,7 @@ final class View {
                 .and("inputs", draft.inputs())
                 .and("rounds", draft.rounds().size())
                 .and("offset", draft.offset())
-                .and("phase", RoundOrder.of(protocol.rounds()).perPhase())
+                .and("phase", protocol.roundOrder().perPhase())
                 .and("at", at)
                 .and("fields", protocol.fields().names())
                 .and("altering", protocol.isAltered())

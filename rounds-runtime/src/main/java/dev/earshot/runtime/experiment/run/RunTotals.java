@@ -6,7 +6,7 @@ import dev.earshot.runtime.monitor.RoundFacts;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.statistics.Latencies;
 import dev.earshot.runtime.statistics.Tally;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -144,9 +144,7 @@ final class RunTotals {
                 .set(Metric.FIRST, firsts.at(0.5))
                 .set(Metric.AFTER_CHANGE, afterChange.at(0.5))
                 .set(Metric.ROUNDS, median)
-                .set(
-                        Metric.PHASES,
-                        phases(median, RoundOrder.of(parameters.protocol().rounds())))
+                .set(Metric.PHASES, phases(median, parameters.protocol().roundOrder()))
                 .set(Metric.MESSAGES, decided == 0 ? Double.NaN : (double) messages / decided)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
                 .set(Metric.LATE, traffic.late())

@@ -1,10 +1,10 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Parameter;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.ArrayLengths;
@@ -66,7 +66,7 @@ public final class Model {
     public Model(Protocol<?> protocol, RoundProcess<?, ?> sample, boolean isLate) {
         this.sample = sample;
         this.protocol = protocol;
-        this.order = RoundOrder.of(protocol.rounds());
+        this.order = protocol.roundOrder();
         this.layouts = new Layouts(protocol, isLate);
         this.whole = Inside.whole(protocol);
         whole.all().forEach(part -> samples.put(part.in(sample), part));

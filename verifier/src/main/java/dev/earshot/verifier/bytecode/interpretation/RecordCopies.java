@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.lockstep.Protocol.Inside;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Path;

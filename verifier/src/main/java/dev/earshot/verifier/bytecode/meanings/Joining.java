@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.meanings;
 
-import dev.earshot.specs.ProcessHost.Joint;
+import dev.earshot.specs.Joint;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.parts.Side;

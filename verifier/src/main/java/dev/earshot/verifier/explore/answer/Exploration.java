@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.answer;
 
-import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.specs.api.Attachment;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -39,7 +39,7 @@ public sealed interface Exploration {
         /** Copies the lists. */
         public Summary {
             claims = List.copyOf(claims);
-            notes = ReportNotes.joined(List.of(notes));
+            notes = Attachment.copyOf(notes);
         }
     }
 

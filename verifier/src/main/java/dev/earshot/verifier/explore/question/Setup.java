@@ -2,7 +2,7 @@ package dev.earshot.verifier.explore.question;
 
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
@@ -182,7 +182,7 @@ public record Setup<P extends RoundProcess<?, ?>>(
     }
 
     public RoundOrder order() {
-        return RoundOrder.of(protocol.rounds());
+        return protocol.roundOrder();
     }
 
     public boolean everyChoice() {

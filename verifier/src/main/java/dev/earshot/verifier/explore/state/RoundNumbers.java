@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.state;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 
 /**
  * How rounds are told apart in a state.

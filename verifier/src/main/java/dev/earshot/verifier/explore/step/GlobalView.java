@@ -3,7 +3,7 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Term;
 import dev.earshot.specs.lockstep.Thrown;

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.explore.step;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Parts;

@@ -3,7 +3,7 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.lockstep.Protocol.Inside;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.Scope;

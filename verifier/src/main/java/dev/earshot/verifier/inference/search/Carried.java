@@ -9,8 +9,8 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class Carried {
     private final Set<Object> ordered = new HashSet<>();
 
     /** @param formulas of the code and the claims */
-    Carried(TransitionSystem system, List<Term> formulas) {
+    Carried(RoundSystem system, List<Term> formulas) {
         for (Tense tense : Tense.values()) {
             system.functions().forEach(function -> now.put(tense.of(function), function));
         }

@@ -12,11 +12,11 @@ import dev.earshot.specs.sampling.GuidedRuns;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.ExecutedStructure;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class Examples {
         }
     }
 
-    private final TransitionSystem system;
+    private final RoundSystem system;
     private final Grammar grammar;
     private final Budget budget;
     private final List<Source<?>> sources = new ArrayList<>();
@@ -62,7 +62,7 @@ final class Examples {
     private int states;
     private int batches;
 
-    Examples(TransitionSystem system, Grammar grammar, Budget budget) {
+    Examples(RoundSystem system, Grammar grammar, Budget budget) {
         this.system = system;
         this.grammar = grammar;
         this.budget = budget;
@@ -150,10 +150,10 @@ final class Examples {
             }
             Set<String> claims = system.claims().stream()
                     .filter(it -> it.kind() != StatedClaim.Kind.REACHABLE)
-                    .map(StatedClaim::name)
+                    .map(GuidedClaim::name)
                     .collect(Collectors.toCollection(HashSet::new));
             system.terminations().stream()
-                    .map(GoodRounds::name)
+                    .map(RoundChain::name)
                     .filter(points::hasGaps)
                     .forEach(claims::add);
             for (int run = 0; left-- > 0; run++) {
@@ -186,7 +186,7 @@ final class Examples {
                                         .index()))
                         .build();
                 List<View> seen = grammar.views(state);
-                shape = (long) Places.of(system).place(run.round()) * (n + 1)
+                shape = (long) system.places().place(run.round()) * (n + 1)
                         + (system.assumptions().isEmpty()
                                 ? 0
                                 : run.now().alive().size());
@@ -210,7 +210,7 @@ final class Examples {
 
         /** The points at which the run stands. */
         private Set<Integer> reached(Lockstep<P> run) {
-            int round = Places.of(system).place(run.round());
+            int round = system.places().place(run.round());
             Set<Integer> reached = new TreeSet<>(Set.of(round));
             for (GoodPhases<P> chain : protocol.spec().terminations()) {
                 if (points.hasGaps(chain.name())) {

@@ -13,7 +13,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +65,7 @@ final class Grammar {
     private final BitSet firstOfAtom = new BitSet();
     private final Map<List<Object>, int[]> leastCounts = new HashMap<>();
 
-    Grammar(TransitionSystem system, StateParts parts) {
+    Grammar(RoundSystem system, StateParts parts) {
         this.parts = parts;
         this.parameters = system.parameters();
         Landmarks landmarks = new Landmarks(system, parts);

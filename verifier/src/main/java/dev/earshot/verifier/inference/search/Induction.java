@@ -14,17 +14,18 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.GroupSolver;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
@@ -45,12 +46,12 @@ import java.util.stream.Stream;
 /** The goals of a system, and whether they follow from lemmas: in small groups, and for every n. */
 final class Induction implements AutoCloseable {
     /** An obligation of the author's; each of the ways is enough. */
-    record Wanted(Obligation obligation, List<Goal> ways) {}
+    record Wanted(ProofObligation obligation, List<Goal> ways) {}
 
     /** A state that satisfies the lemmas and violates a goal; else those lemmas that were needed. */
     record Answer(Optional<Supplier<Structure>> counterexample, List<Lemma.At> needed) {}
 
-    final TransitionSystem system;
+    final RoundSystem system;
     final Points points;
     final List<Wanted> wanted = new ArrayList<>();
 
@@ -71,7 +72,7 @@ final class Induction implements AutoCloseable {
 
     /** @param groups in which counterexamples are searched */
     Induction(Session session, Prover prover, List<Integer> groups, Budget budget) {
-        this.system = session.system().unguided();
+        this.system = session.model().unguided();
         this.points = new Points(system);
         this.least = session.groups().least();
         this.prover = prover;
@@ -96,9 +97,9 @@ final class Induction implements AutoCloseable {
             readings.add(new StatedClaim.At(round, markers.get(round), List.of()));
         }
         String name = FoundNames.unused("lemmas", FoundNames.taken(system));
-        for (Obligation obligation : Obligations.of(system.withFound(
-                List.of(new StatedClaim(StatedClaim.Kind.INVARIANT, name, Statements.PLACE, readings))))) {
-            ranges.addAll(Obligations.ranges(obligation));
+        for (ProofObligation obligation : Obligations.of(system.withFound(
+                List.of(new GuidedClaim(StatedClaim.Kind.INVARIANT, name, Statements.PLACE, readings))))) {
+            ranges.addAll(obligation.ranges());
             List<Goal> ways = new ArrayList<>();
             for (Sequent way : obligation.alternatives()) {
                 List<Labelled> given = way.hypotheses().stream()
@@ -130,7 +131,7 @@ final class Induction implements AutoCloseable {
 
     /** The place that follows this one, or the start. */
     int next(int round) {
-        return Places.of(system).place(round + 1);
+        return system.places().place(round + 1);
     }
 
     int rounds() {
@@ -146,7 +147,7 @@ final class Induction implements AutoCloseable {
                 .toList();
     }
 
-    private int point(Obligation next, int round) {
+    private int point(ProofObligation next, int round) {
         boolean isOfGoodRound = next.kind() == Obligation.Kind.LINK || next.kind() == Obligation.Kind.POSSIBLE;
         return isOfGoodRound && points.hasGaps(next.claim())
                 ? points.before(next.claim(), links(next.claim()).size())

@@ -14,9 +14,9 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.Choices;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class Landmarks {
 
     private final StateParts parts;
 
-    Landmarks(TransitionSystem system, StateParts parts) {
+    Landmarks(RoundSystem system, StateParts parts) {
         this.parts = parts;
         quantities.addAll(
                 List.of(Vocabulary.phase(), Terms.add(Vocabulary.phase(), Terms.integer(1)), Terms.integer(0)));
@@ -98,7 +98,7 @@ final class Landmarks {
         this.carried = new Carried(system, formulas);
     }
 
-    private static boolean isNeverWritten(Function field, TransitionSystem system) {
+    private static boolean isNeverWritten(Function field, RoundSystem system) {
         return system.rounds().stream()
                 .flatMap(round -> round.updates().stream())
                 .filter(it -> it.function().equals(field))

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ final class Lemma {
     }
 
     final double cost;
-    final Optional<StatedClaim> property;
+    final Optional<GuidedClaim> property;
 
     private final Optional<Clause> clause;
     private final IntFunction<Term> readings;
@@ -35,7 +35,7 @@ final class Lemma {
         this.cost = cost;
     }
 
-    Lemma(StatedClaim property, int rounds) {
+    Lemma(GuidedClaim property, int rounds) {
         this.clause = Optional.empty();
         this.property = Optional.of(property);
         this.readings = point -> property.at(point).orElseThrow().formula();

@@ -5,10 +5,12 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +24,14 @@ final class OpenGoal {
 
     /** @param believed what the first state should satisfy besides the invariants, by its round */
     static Search.Open of(
-            Obligation failed,
-            TransitionSystem system,
+            ProofObligation failed,
+            RoundSystem system,
             IntFunction<List<Term>> believed,
             Prover prover,
             List<Integer> groups) {
         boolean isProperty = failed.kind() == Obligation.Kind.FOLLOWS;
-        TransitionSystem asked = isProperty ? asInvariant(system, failed.claim()) : system;
-        List<Obligation> candidates = Obligations.of(asked).stream()
+        RoundSystem asked = isProperty ? asInvariant(system, failed.claim()) : system;
+        List<ProofObligation> candidates = Obligations.of(asked).stream()
                 .filter(it -> isProperty
                         ? it.kind() == Obligation.Kind.KEPT && it.claim().equals(failed.claim())
                         : it.name().equals(failed.name()))
@@ -37,7 +39,7 @@ final class OpenGoal {
         // a stronger property that is open too may exclude every step
         for (IntFunction<List<Term>> assumed : List.<IntFunction<List<Term>>>of(believed, round -> List.of())) {
             for (int n : failed.kind() == Obligation.Kind.POSSIBLE ? List.<Integer>of() : groups) {
-                for (Obligation each : candidates) {
+                for (ProofObligation each : candidates) {
                     Sequent sequent = each.alternatives().get(0);
                     List<Labelled> given = new ArrayList<>(sequent.hypotheses());
                     assumed.apply(each.round())
@@ -49,26 +51,27 @@ final class OpenGoal {
                 }
             }
         }
-        Obligation same = Obligations.of(system).stream()
+        ProofObligation same = Obligations.of(system).stream()
                 .filter(it -> it.name().equals(failed.name()))
                 .findFirst()
                 .orElse(failed);
         return new Search.Open(failed.claim(), system, same, Optional.empty());
     }
 
-    private static TransitionSystem asInvariant(TransitionSystem system, String property) {
+    private static RoundSystem asInvariant(RoundSystem system, String property) {
         Set<String> others = FoundNames.taken(system);
         others.remove(property);
         return system.withClaims(others)
                 .with(system.claims().stream()
                         .filter(it -> it.name().equals(property))
-                        .map(it -> new StatedClaim(
+                        .map(it -> new GuidedClaim(
                                 it.kind() == StatedClaim.Kind.PROPERTY
                                         ? StatedClaim.Kind.INVARIANT
                                         : StatedClaim.Kind.INVARIANT_SINCE_START,
                                 it.name(),
                                 it.where(),
-                                it.at()))
+                                it.at(),
+                                it.guidance()))
                         .toList());
     }
 }

@@ -1,10 +1,9 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.TransitionSystem.Places;
-import dev.earshot.verifier.transition.TransitionSystem.Settled;
+import dev.earshot.verifier.transition.Places;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,11 +20,11 @@ final class Points {
     private final Places places;
     private final List<Gap> gaps = new ArrayList<>();
 
-    Points(TransitionSystem system) {
+    Points(RoundSystem system) {
         this.rounds = system.rounds().size();
-        this.places = Places.of(system);
-        for (GoodRounds chain : system.terminations()) {
-            if (Settled.of(system).stream()
+        this.places = system.places();
+        for (RoundChain chain : system.terminations()) {
+            if (system.settled().stream()
                     .anyMatch(it ->
                             it.terminations().contains(chain) || it.goals().containsKey(chain))) {
                 continue;

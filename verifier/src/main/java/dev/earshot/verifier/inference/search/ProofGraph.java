@@ -6,7 +6,9 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +54,7 @@ final class ProofGraph {
                 .toList();
     }
 
-    static boolean isProperty(StatedClaim claim) {
+    static boolean isProperty(GuidedClaim claim) {
         return claim.kind() == StatedClaim.Kind.PROPERTY || claim.kind() == StatedClaim.Kind.PROPERTY_SINCE_START;
     }
 
@@ -90,7 +92,7 @@ final class ProofGraph {
     }
 
     /** Whether the goal was proved for every n, with all lemmas that it rests on. */
-    boolean close(Goal root, Obligation obligation) {
+    boolean close(Goal root, ProofObligation obligation) {
         while (true) {
             Set<Lemma.At> used = new LinkedHashSet<>();
             List<Goal> all = new ArrayList<>();

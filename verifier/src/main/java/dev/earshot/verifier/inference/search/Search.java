@@ -9,12 +9,13 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +52,7 @@ public final class Search {
     }
 
     /** An invariant, and its Java for the body of {@code specify(Spec spec)}. */
-    public record Invariant(StatedClaim claim, String statement) {}
+    public record Invariant(GuidedClaim claim, String statement) {}
 
     /**
      * What holds after a good round of which the author claims nothing.
@@ -69,7 +70,7 @@ public final class Search {
      * @param obligation of that system
      * @param step a counterexample to it, if small groups have one
      */
-    public record Open(String claim, TransitionSystem system, Obligation obligation, Optional<Structure> step) {}
+    public record Open(String claim, RoundSystem system, ProofObligation obligation, Optional<Structure> step) {}
 
     /**
      * What was found.
@@ -103,7 +104,7 @@ public final class Search {
     private final ProofGraph graph;
     private final Budget budget;
     private final Set<String> closed = new LinkedHashSet<>();
-    private final List<Obligation> failed = new ArrayList<>();
+    private final List<ProofObligation> failed = new ArrayList<>();
 
     private Search(Induction induction, ProofGraph graph, Budget budget) {
         this.induction = induction;
@@ -126,7 +127,7 @@ public final class Search {
             Set<String> reserved,
             long effort,
             Workers.Told progress) {
-        TransitionSystem system = session.system();
+        RoundSystem system = session.model();
         Budget budget = new Budget(effort, prover::isCancelled);
         StateParts parts = new StateParts(protocol, system);
         Grammar grammar = DeepStack.call(() -> new Grammar(system, parts));
@@ -165,7 +166,7 @@ public final class Search {
             Statements statements = new Statements(protocol, parts, taken);
             Points points = induction.points;
             List<Invariant> invariants = statements.of(graph.proved(point -> !points.isGap(point)));
-            TransitionSystem stronger =
+            RoundSystem stronger =
                     system.withFound(invariants.stream().map(Invariant::claim).toList());
             Optional<Open> open = search.failed.stream()
                     .findFirst()
@@ -206,7 +207,7 @@ public final class Search {
         for (Induction.Wanted wanted : induction.wanted.stream()
                 .sorted(Comparator.comparingInt(Search::rank))
                 .toList()) {
-            Obligation obligation = wanted.obligation();
+            ProofObligation obligation = wanted.obligation();
             if (failed.stream().anyMatch(it -> it.claim().equals(obligation.claim()))) {
                 continue;
             }
@@ -242,7 +243,7 @@ public final class Search {
 
     /** Whether the obligation needs no lemma, or has got some. */
     private boolean pursue(Induction.Wanted wanted) {
-        Obligation obligation = wanted.obligation();
+        ProofObligation obligation = wanted.obligation();
         List<Goal> ways = wanted.ways();
         if (ways.stream()
                 .anyMatch(way -> obligation.kind() == Obligation.Kind.IN_RANGE

@@ -2,8 +2,8 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -16,8 +16,8 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class StateParts {
     private final Map<Term, Class<?>> cases = new HashMap<>();
 
     /** The initial value of a field is a part only if the specification speaks of it. */
-    StateParts(Protocol<?> protocol, TransitionSystem system) {
+    StateParts(Protocol<?> protocol, RoundSystem system) {
         this.type = protocol.type();
         for (Tense tense : List.of(Tense.NOW, Tense.INITIAL)) {
             for (int i = 0; i < system.variables().size(); i++) {

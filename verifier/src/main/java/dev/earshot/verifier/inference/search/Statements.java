@@ -1,12 +1,13 @@
 package dev.earshot.verifier.inference.search;
 
-import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
@@ -73,10 +74,10 @@ final class Statements {
 
     private Search.Invariant invariant(List<Lemma.At> readings) {
         Term term = readings.get(0).term();
-        Optional<StatedClaim> property = readings.get(0).lemma().property;
+        Optional<GuidedClaim> property = readings.get(0).lemma().property;
         String name = FoundNames.unused(
                 property.map(it -> it.name() + " is kept").orElseGet(() -> Names.of(term, parts)), taken);
-        StatedClaim claim = new StatedClaim(
+        GuidedClaim claim = new GuidedClaim(
                 speaksOfStart(term) ? StatedClaim.Kind.INVARIANT_SINCE_START : StatedClaim.Kind.INVARIANT,
                 name,
                 PLACE,
@@ -90,19 +91,19 @@ final class Statements {
                         .map(java -> "spec.invariant(" + quoted(name) + ",\n        "
                                 + (speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java) + ";")
                         .orElseGet(() -> "// state "
-                                + quoted(property.map(StatedClaim::name).orElse(name)) + " with spec.invariant"));
+                                + quoted(property.map(GuidedClaim::name).orElse(name)) + " with spec.invariant"));
     }
 
     private static String quoted(String name) {
         return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
-    private String atItsRounds(StatedClaim claim, String java) {
+    private String atItsRounds(GuidedClaim claim, String java) {
         List<Class<?>> rounds = protocol.rounds();
         if (claim.at().size() == rounds.size()) {
             return java + ")";
         }
-        RoundOrder order = RoundOrder.of(rounds);
+        RoundOrder order = protocol.roundOrder();
         if (order.opening() == 0
                 && rounds.stream()
                                 .map(Class::getCanonicalName)

@@ -75,7 +75,8 @@ class MergesTest {
         merges.add(new Merge(Element.SEALED, "other.forEach(known::putIfAbsent)"));
 
         for (Protocol<?> protocol : protocols(merges, directory)) {
-            Validator.validate(protocol, Reader.create().read(protocol).orElseThrow(), 1, 12);
+            Validator.validate(
+                    protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 12);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.Refusal;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
@@ -64,14 +65,14 @@ final class Trials {
                     program,
                     type.getName(),
                     reading.refusals().stream().map(Refusal::message).toList(),
-                    reading.read().flatMap(system -> fault(protocol, system, reading)));
+                    reading.read().map(TransitionSystem::model).flatMap(system -> fault(protocol, system, reading)));
         } catch (RuntimeException crash) {
             return new Outcome(program, type.getName(), List.of(), Optional.of("the reader throws " + crash));
         }
     }
 
     /** No use throws, except that it compares what has no order, which the relation must then say. */
-    private static Optional<String> fault(Protocol<?> protocol, TransitionSystem system, Reading reading) {
+    private static Optional<String> fault(Protocol<?> protocol, RoundSystem system, Reading reading) {
         try {
             new Validator<>(protocol, system, reading.constants(), SEED).runRandom(CASES);
             new RunCase<>(protocol, system, reading.constants()).drawn(3, 6, SEED, 1_000_000);

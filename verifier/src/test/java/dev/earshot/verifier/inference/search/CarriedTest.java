@@ -9,7 +9,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -55,12 +55,12 @@ class CarriedTest {
         return Protocol.of(() -> new Least(version), spec -> {});
     }
 
-    private static TransitionSystem read(int version) {
-        return Reader.create().read(protocol(version)).orElseThrow();
+    private static RoundSystem read(int version) {
+        return Reader.create().read(protocol(version)).orElseThrow().model();
     }
 
     private static List<String> carried(int version) {
-        TransitionSystem system = read(version);
+        RoundSystem system = read(version);
         Carried carried = new Landmarks(system, new StateParts(protocol(version), system)).carried;
         return system.functions().stream()
                 .filter(carried::contains)
@@ -70,7 +70,7 @@ class CarriedTest {
 
     @Test
     void fields_that_hold_inputs_are_never_compared_with_phases() {
-        TransitionSystem system = read(0);
+        RoundSystem system = read(0);
         StateParts parts = new StateParts(protocol(0), system);
 
         assertThat(carried(0)).containsExactlyInAnyOrder("x", "decision.value");

@@ -23,7 +23,7 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +95,7 @@ class QuorumProofsTest {
     }
 
     private static Sequent step(Specification<Relay> claims) {
-        return Obligations.of(Reader.create().read(relay(claims)).orElseThrow()).stream()
+        return Obligations.of(Reader.create().read(relay(claims)).orElseThrow().model()).stream()
                 .filter(each -> each.kind() == Obligation.Kind.STEP)
                 .findFirst()
                 .orElseThrow()
@@ -256,9 +256,12 @@ class QuorumProofsTest {
         Reader reader = Reader.create();
 
         assertThat(RoutineInvariants.added(
-                                reader, protocol, reader.read(protocol).orElseThrow(), new Prover(Settings.USUAL))
+                                reader,
+                                protocol,
+                                reader.read(protocol).orElseThrow().model(),
+                                new Prover(Settings.USUAL))
                         .presence())
-                .extracting(StatedClaim::name)
+                .extracting(GuidedClaim::name)
                 .contains("level <= 2");
     }
 }

@@ -1,0 +1,65 @@
+package dev.earshot.verifier.obligation;
+
+import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.obligation.Obligation.Kind;
+import dev.earshot.verifier.transition.CodePlace;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Something to be proved for a claim. {@link Obligation} is its released view, and describes the other components.
+ *
+ * @param origin the code whose operations it is about
+ * @param ranges the ranges of integers among its hypotheses. They are not among the consistent premises, since their
+ *     constants blind the search for a group that satisfies these; but they may contradict them.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public record ProofObligation(
+        Kind kind,
+        String claim,
+        String name,
+        CodePlace where,
+        int round,
+        List<Sequent> alternatives,
+        List<Labelled> consistent,
+        Origin origin,
+        List<Labelled> ranges) {
+
+    /** Whether every claim about all runs depends on it. */
+    public boolean isFoundation() {
+        return switch (kind) {
+            case INITIAL, KEPT, DEFINED, IN_RANGE -> true;
+            case FOLLOWS, STEP, LINK, ENFORCED, POSSIBLE -> false;
+        };
+    }
+
+    /** Whether a proof of it is void if an invariant is false. */
+    public boolean restsOnInvariants() {
+        return switch (kind) {
+            case KEPT, DEFINED, IN_RANGE, FOLLOWS, STEP, LINK -> true;
+            case INITIAL, ENFORCED, POSSIBLE -> false;
+        };
+    }
+
+    /** Copies the lists. */
+    public ProofObligation {
+        alternatives = List.copyOf(alternatives);
+        consistent = List.copyOf(consistent);
+        ranges = List.copyOf(ranges);
+    }
+
+    ProofObligation with(String unique, List<Sequent> sequents, List<Labelled> added) {
+        return new ProofObligation(kind, claim, unique, where, round, sequents, consistent, origin, added);
+    }
+
+    /** The obligation as a released record. */
+    public Obligation view() {
+        return new Obligation(kind, claim, name, where, round, Attachment.attach(alternatives, this), consistent);
+    }
+}

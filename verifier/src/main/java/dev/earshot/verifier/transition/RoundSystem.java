@@ -1,0 +1,277 @@
+package dev.earshot.verifier.transition;
+
+import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An algorithm and its claims as logic, as the verifier works on them. {@link TransitionSystem} is its released view, and
+ * describes the components.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public record RoundSystem(
+        String name,
+        List<StateVariable> variables,
+        List<Function> parameters,
+        List<GuidedClaim> constraints,
+        InitialState initial,
+        List<RoundRelation> rounds,
+        List<GuidedClaim> presence,
+        List<GuidedClaim> assumptions,
+        Optional<Enforced> enforced,
+        List<GuidedClaim> claims,
+        List<RoundChain> terminations,
+        Sequencing sequencing) {
+    /** Copies the lists. */
+    public RoundSystem {
+        variables = List.copyOf(variables);
+        parameters = List.copyOf(parameters);
+        constraints = List.copyOf(constraints);
+        rounds = List.copyOf(rounds);
+        presence = List.copyOf(presence);
+        assumptions = List.copyOf(assumptions);
+        claims = List.copyOf(claims);
+        terminations = List.copyOf(terminations);
+    }
+
+    /** The order of the rounds. */
+    public Places places() {
+        return sequencing.places();
+    }
+
+    /** What the parts of a sequence have proved. */
+    public List<Settled> settled() {
+        return sequencing.settled();
+    }
+
+    /** The system of whose present terms the parts have proved this. */
+    public RoundSystem withSettled(List<Settled> proved) {
+        return new RoundSystem(
+                name,
+                variables,
+                parameters,
+                constraints,
+                initial,
+                rounds,
+                presence,
+                assumptions,
+                enforced,
+                claims,
+                terminations,
+                sequencing.with(proved));
+    }
+
+    /** The system as a released record. */
+    public TransitionSystem view() {
+        return new TransitionSystem(
+                name,
+                variables,
+                parameters,
+                GuidedClaim.views(constraints),
+                initial,
+                Attachment.attach(rounds, sequencing),
+                GuidedClaim.views(presence),
+                GuidedClaim.views(assumptions),
+                enforced,
+                GuidedClaim.views(claims),
+                terminations.stream().map(RoundChain::view).toList());
+    }
+
+    /**
+     * The same with only those stated invariants that have one of these names. Those about null references stay, since
+     * the formulas have been simplified by them.
+     */
+    public RoundSystem withInvariants(Set<String> names) {
+        return claiming(each -> !each.isInvariant() || names.contains(each.name()), terminations);
+    }
+
+    /**
+     * The same with only those claims and terminations that have one of these names, and with all invariants and
+     * lemmas, on which they rest.
+     */
+    public RoundSystem withClaims(Set<String> names) {
+        return claiming(
+                each -> each.isInvariant() || each.isLemma() || names.contains(each.name()),
+                terminations.stream()
+                        .filter(chain -> names.contains(chain.name()))
+                        .toList());
+    }
+
+    /** The same where every proof may use every invariant, and lemmas are plain step claims. Witnesses stay. */
+    public RoundSystem unguided() {
+        UnaryOperator<GuidedClaim> plain =
+                claim -> claim.guided(claim.guidance().witnessesOnly());
+        List<RoundChain> chains = new ArrayList<>();
+        for (RoundChain chain : terminations) {
+            List<RoundChain.Link> links = chain.links().stream()
+                    .map(link -> new RoundChain.Link(link.conditions(), plain.apply(link.reached())))
+                    .toList();
+            chains.add(new RoundChain(chain.name(), chain.where(), chain.start(), links));
+        }
+        return claiming(claims.stream().map(plain).toList(), chains);
+    }
+
+    /** The same with more claims. */
+    public RoundSystem with(List<GuidedClaim> more) {
+        return claiming(Stream.concat(claims.stream(), more.stream()).toList(), terminations);
+    }
+
+    /** The same with more invariants that the author did not state. */
+    public RoundSystem withFound(List<GuidedClaim> more) {
+        List<GuidedClaim> found =
+                Stream.concat(presence.stream(), more.stream()).toList();
+        return new RoundSystem(
+                name,
+                variables,
+                parameters,
+                constraints,
+                initial,
+                rounds,
+                found,
+                assumptions,
+                enforced,
+                claims,
+                terminations,
+                sequencing);
+    }
+
+    private RoundSystem claiming(Predicate<GuidedClaim> claimed, List<RoundChain> terminating) {
+        return claiming(claims.stream().filter(claimed).toList(), terminating);
+    }
+
+    /** The system with other claims and terminations. */
+    public RoundSystem claiming(List<GuidedClaim> claimed, List<RoundChain> terminating) {
+        return new RoundSystem(
+                name,
+                variables,
+                parameters,
+                constraints,
+                initial,
+                rounds,
+                presence,
+                assumptions,
+                enforced,
+                claimed,
+                terminating,
+                sequencing);
+    }
+
+    /** Whether a claim, an assumption, a constraint or a witness speaks of the function. */
+    public boolean speaksOf(Function function) {
+        List<GuidedClaim> stated = new ArrayList<>(constraints);
+        stated.addAll(assumptions);
+        stated.addAll(claims);
+        for (RoundChain chain : terminations) {
+            chain.start().ifPresent(stated::add);
+            chain.links().forEach(link -> {
+                stated.addAll(link.conditions());
+                stated.add(link.reached());
+            });
+        }
+        return stated.stream()
+                .flatMap(claim -> Stream.concat(
+                        claim.at().stream().map(StatedClaim.At::formula),
+                        claim.guidance().terms()))
+                .anyMatch(formula -> Rewriting.functions(formula).contains(function));
+    }
+
+    /**
+     * The names of all that is stated of it: constraints, assumptions, and claims, those about null references among
+     * them.
+     */
+    public Set<String> stated() {
+        return Stream.of(constraints, assumptions, presence, claims)
+                .flatMap(List::stream)
+                .map(GuidedClaim::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** The state functions, in the order of the fields. */
+    public List<Function> functions() {
+        return variables.stream()
+                .flatMap(variable -> variable.functions().stream())
+                .toList();
+    }
+
+    /** Shifts a formula about the start of a round to the end of the round with this place in the phase. */
+    public Term after(int round, Term formula) {
+        Map<Function, Function> renamed = new HashMap<>(Vocabulary.after());
+        functions().forEach(function -> renamed.put(function, Tense.AFTER.of(function)));
+        Term phase = Vocabulary.phase();
+        Term then = round == rounds.size() - 1 ? Terms.add(phase, Terms.integer(1)) : phase;
+        return Rewriting.rename(Vocabulary.atPhase(formula, then), renamed);
+    }
+
+    /**
+     * Shifts a formula about the start of a round to the initial state: over {@code x0}, in phase 0, with every process
+     * alive.
+     */
+    public Term initially(Term formula) {
+        Map<Function, Function> renamed = new HashMap<>();
+        functions().forEach(function -> renamed.put(function, Tense.INITIAL.of(function)));
+        Term atStart = Vocabulary.atPhase(formula, Terms.integer(0));
+        Term allAlive = Rewriting.rewrite(
+                atStart, part -> part instanceof Apply apply && apply.is(Vocabulary.ALIVE) ? Literal.TRUE : part);
+        return Rewriting.rename(allAlive, renamed);
+    }
+
+    /** The system printed for people. */
+    public String print() {
+        return SystemPrinter.print(this);
+    }
+
+    static List<Layout.Update> write(List<StateVariable> variables, Var process, List<Datum> values) {
+        List<Layout.Update> updates = new ArrayList<>();
+        for (int i = 0; i < values.size(); i++) {
+            updates.addAll(variables.get(i).layout().write(process, values.get(i)));
+        }
+        return updates;
+    }
+
+    /** The system with the terms changed, over the given variables. */
+    RoundSystem map(UnaryOperator<Term> change, List<StateVariable> over) {
+        return new RoundSystem(
+                name,
+                over,
+                parameters,
+                mapped(constraints, change),
+                initial.map(change, over),
+                rounds.stream().map(round -> round.map(change, over)).toList(),
+                mapped(presence, change),
+                mapped(assumptions, change),
+                enforced.map(it -> new Enforced(
+                        it.name(),
+                        it.where(),
+                        it.process(),
+                        it.heard(),
+                        it.at().stream().map(each -> each.map(change)).toList(),
+                        it.unenforceable())),
+                mapped(claims, change),
+                terminations.stream().map(it -> it.map(change)).toList(),
+                sequencing.with(List.of()));
+    }
+
+    private static List<GuidedClaim> mapped(List<GuidedClaim> claims, UnaryOperator<Term> change) {
+        return claims.stream().map(claim -> claim.map(change)).toList();
+    }
+}
