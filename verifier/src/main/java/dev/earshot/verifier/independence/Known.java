@@ -4,6 +4,7 @@ import dev.earshot.specs.Consensus;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Joint;
 import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.OfPart;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
@@ -111,6 +112,7 @@ final class Known {
             return descriptor.startsWith("(Ldev/earshot/specs/Pid;)") ? Use.PROCESS : Use.NOTHING;
         }
         boolean stating = owner.getNestHost() == Spec.class
+                || owner == OfPart.class
                 || owner == GoodPhases.class
                 || owner == Consensus.class
                 || owner.getPackageName().equals(PerRound.class.getPackageName())

@@ -7,7 +7,6 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Sequencing;
 import java.util.ArrayList;
@@ -16,11 +15,11 @@ import org.junit.jupiter.api.Test;
 
 /** The verifier's model keeps its data in fields, and the released records are views of it. */
 class ModelTest {
-    private static final RoundSystem SYSTEM =
-            Reader.create().read(Protocol.of(Toys.Agreed::new)).orElseThrow().model();
+    private final RoundSystem sequence =
+            Reader.create().read(Protocol.of(() -> new Toys.Bits(1, 1))).orElseThrow().model();
 
-    private static RoundSystem copied(Sequencing sequencing) {
-        RoundSystem it = SYSTEM;
+    private RoundSystem copied(Sequencing sequencing) {
+        RoundSystem it = sequence;
         return new RoundSystem(
                 it.name(),
                 it.variables(),
@@ -36,26 +35,26 @@ class ModelTest {
                 sequencing);
     }
 
-    private static List<String> obligations(RoundSystem system) {
+    private List<String> obligations(RoundSystem system) {
         return Obligations.of(system).stream().map(ProofObligation::name).toList();
     }
 
     @Test
     void a_copy_keeps_every_obligation_and_another_order_of_rounds_is_another_system() {
-        RoundSystem withoutOpening = copied(Sequencing.of(0, SYSTEM.rounds().size(), List.of()));
+        RoundSystem withoutOpening = copied(Sequencing.of(0, sequence.rounds().size(), List.of()));
 
-        assertThat(obligations(copied(SYSTEM.sequencing()))).isEqualTo(obligations(SYSTEM));
-        assertThat(obligations(withoutOpening)).isNotEqualTo(obligations(SYSTEM));
-        assertThat(withoutOpening).isNotEqualTo(SYSTEM);
+        assertThat(obligations(copied(sequence.sequencing()))).isEqualTo(obligations(sequence));
+        assertThat(obligations(withoutOpening)).isNotEqualTo(obligations(sequence));
+        assertThat(withoutOpening).isNotEqualTo(sequence);
     }
 
     @Test
     void a_round_trip_through_the_released_records_loses_nothing() {
-        assertThat(SYSTEM.sequencing().handovers()).isNotEmpty();
-        assertThat(SYSTEM.claims()).anyMatch(GuidedClaim::isLemma);
-        assertThat(SYSTEM.view().model()).isEqualTo(SYSTEM);
-        assertThat(SYSTEM.view().unguided().model()).isEqualTo(SYSTEM.unguided());
-        assertThat(Obligations.of(SYSTEM))
+        assertThat(sequence.sequencing().handovers()).isNotEmpty();
+        assertThat(sequence.places().opening()).isPositive();
+        assertThat(sequence.view().model()).isEqualTo(sequence);
+        assertThat(sequence.view().unguided().model()).isEqualTo(sequence.unguided());
+        assertThat(Obligations.of(sequence))
                 .anyMatch(it -> it.origin() != Origin.STATEMENT)
                 .allMatch(it -> it.view().model().equals(it));
     }

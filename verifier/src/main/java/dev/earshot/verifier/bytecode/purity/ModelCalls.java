@@ -10,6 +10,7 @@ import dev.earshot.specs.IntTerm;
 import dev.earshot.specs.Joint;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.OfPart;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.PairClaim;
 import dev.earshot.specs.Round;
@@ -85,6 +86,8 @@ final class ModelCalls {
     }
 
     private static boolean isDeclaring(Class<?> type) {
-        return DECLARING.contains(type.getNestHost()) || type.getPackageName().equals(PerRound.class.getPackageName());
+        return DECLARING.contains(type.getNestHost())
+                || type == OfPart.class
+                || type.getPackageName().equals(PerRound.class.getPackageName());
     }
 }
