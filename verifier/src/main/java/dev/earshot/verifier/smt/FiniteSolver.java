@@ -77,6 +77,11 @@ final class FiniteSolver {
      * search.
      */
     SearchResult refuteLikelyValid(Sequent sequent, int n, long units) {
+        return refuteLikelyValid(sequent, n, units, units);
+    }
+
+    /** @param ifHard the units for the usual search, if the first has used up its own */
+    SearchResult refuteLikelyValid(Sequent sequent, int n, long units, long ifHard) {
         StandIns standIns = StandIns.of(sequent);
         long share = (standIns.isEmpty() ? units : units / GUESSING) / QUICK;
         if (share == 0) {
@@ -90,11 +95,16 @@ final class FiniteSolver {
         }
         SearchResult result = quick.result();
         if (!quick.isComplete()) {
-            return refute(sequent, n, units).after(result.effort());
+            return refute(sequent, n, isHard(result, units) ? ifHard : units).after(result.effort());
         }
         return standIns.isEmpty() || result instanceof SearchResult.GaveUp
                 ? result
                 : new SearchResult.GaveUp(SKIPPED, result.effort());
+    }
+
+    /** Whether a search with these units gave up after its first part had used up its share. */
+    static boolean isHard(SearchResult result, long units) {
+        return result instanceof SearchResult.GaveUp && result.effort() >= units / QUICK;
     }
 
     /** A result, and whether all structures of the domains were excluded, so that searching again finds no more. */

@@ -116,16 +116,19 @@ public final class Prover {
         return all;
     }
 
+    /**
+     * A search that is hard nearly always has nothing to find. So once one has used up its units, those that follow for
+     * the same goals and n get only a brief look.
+     */
     private void search(List<SmallGroups> alike, int n) {
+        long units = settings.finite().perCheck();
         List<SmallGroups> open = alike;
         while (open.size() > 1) {
             Sequent first = open.get(0).sequent();
             List<Term> goals =
                     open.stream().map(each -> each.sequent().goal().formula()).toList();
             SearchResult search = finite.refuteLikelyValid(
-                    first.withGoal("all of " + goals.size(), Terms.and(goals)),
-                    n,
-                    settings.finite().perCheck());
+                    first.withGoal("all of " + goals.size(), Terms.and(goals)), n, units, brief());
             long share = search.effort() / open.size();
             open.forEach(each -> each.spend(share));
             if (search instanceof SearchResult.None) {
@@ -133,21 +136,25 @@ public final class Prover {
                 return;
             }
             if (!(search instanceof SearchResult.Found found)) {
-                break;
+                open.forEach(each -> searchAlone(each, n, FiniteSolver.isHard(search, units) ? brief() : units));
+                return;
             }
             // each gets a counterexample of its own, whatever else is asked at the same time
             Map<Boolean, List<SmallGroups>> holds = open.stream()
                     .collect(Collectors.partitioningBy(
                             each -> ProofSearch.isSeen(each.sequent().goal().formula(), found.structure())));
-            holds.get(false).forEach(each -> searchAlone(each, n));
+            holds.get(false).forEach(each -> searchAlone(each, n, units));
             open = holds.get(true);
         }
-        open.forEach(each -> searchAlone(each, n));
+        open.forEach(each -> searchAlone(each, n, units));
     }
 
-    private void searchAlone(SmallGroups small, int n) {
-        SearchResult search =
-                finite.refuteLikelyValid(small.sequent(), n, settings.finite().perCheck());
+    private long brief() {
+        return Math.max(1, settings.finite().perCheck() / BRIEF);
+    }
+
+    private void searchAlone(SmallGroups small, int n, long units) {
+        SearchResult search = finite.refuteLikelyValid(small.sequent(), n, units, brief());
         small.spend(search.effort());
         small.found(n, search);
     }
