@@ -7,6 +7,7 @@ import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.verify.LemmaOptions;
 import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.verifier.store.ProofStore;
 import java.net.URLConnection;
@@ -38,6 +39,9 @@ final class WatchCommand implements Command {
     boolean noInfer;
 
     @Mixin
+    LemmaOptions lemmas;
+
+    @Mixin
     Help help;
 
     @Override
@@ -51,6 +55,7 @@ final class WatchCommand implements Command {
         List<String> verify = new ArrayList<>(List.of("verify"));
         verify.addAll(names);
         verify.addAll(classPath.given());
+        verify.addAll(lemmas.given());
         if (quick) {
             verify.add("--quick");
         }

@@ -61,6 +61,10 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(property = "earshot.noInfer", defaultValue = "false")
     boolean noInfer;
 
+    /** Whether to write the inferred lemmas to the module's folder {@code earshot-lemmas}. Otherwise it is only read. */
+    @Parameter(property = "earshot.saveLemmas", defaultValue = "false")
+    boolean saveLemmas;
+
     /** Whether to skip verification. */
     @Parameter(property = "earshot.skip", defaultValue = "false")
     boolean skip;
@@ -169,6 +173,9 @@ public final class VerifyMojo extends AbstractMojo {
         arguments.addAll(List.of("--launcher", Launcher.ofBuild(directory.toPath())));
         if (noInfer) {
             arguments.add("--no-infer");
+        }
+        if (saveLemmas) {
+            arguments.add("--save-lemmas");
         }
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();

@@ -27,7 +27,9 @@ class ParametersTest {
             // 0.2.0
             "failIfNoProtocols boolean ${earshot.failIfNoProtocols} false",
             // 0.5.0
-            "noInfer boolean ${earshot.noInfer} false");
+            "noInfer boolean ${earshot.noInfer} false",
+            // 0.6.0
+            "saveLemmas boolean ${earshot.saveLemmas} false");
 
     @Test
     void the_goal_and_its_parameters_are_those_that_were_released() throws IOException, PlexusConfigurationException {

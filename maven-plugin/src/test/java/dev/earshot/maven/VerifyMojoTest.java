@@ -93,6 +93,11 @@ class VerifyMojoTest {
         mojo.execute();
 
         assertThat(log).anyMatch(line -> line.startsWith("info:     spec.invariant("));
+        assertThat(project.resolve("earshot-lemmas")).doesNotExist();
+        mojo.saveLemmas = true;
+        mojo.execute();
+        assertThat(project.resolve("earshot-lemmas")).isNotEmptyDirectory();
+        mojo.saveLemmas = false;
         mojo.noInfer = true;
         assertThatThrownBy(mojo::execute).hasMessageStartingWith("a claim is not decided: Mixed.small");
     }

@@ -8,7 +8,9 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.obligation.Obligations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -153,5 +155,33 @@ public final class Accounting {
     /** What the proved termination claims need of a real network, in the order stated. */
     public static List<Liveness> liveness(Report report) {
         return ReportDetails.of(report).map(ReportDetails::liveness).orElse(List.of());
+    }
+
+    /** The report as a verification gives it that takes everything from the cache. */
+    public static Report asCached(Report it) {
+        List<ClaimReport> claims =
+                it.claims().stream().map(Accounting::asCached).toList();
+        return new Report(
+                it.protocol(),
+                it.className(),
+                it.rounds(),
+                it.relations(),
+                it.refusals(),
+                ReportDetails.of(it).orElseThrow().attachTo(claims),
+                it.notes(),
+                it.validation(),
+                it.explored(),
+                it.stoppedByClock(),
+                it.environment(),
+                it.secondOpinion(),
+                Duration.ZERO);
+    }
+
+    private static ClaimReport asCached(ClaimReport it) {
+        List<ObligationReport> all = it.obligations().stream()
+                .map(one ->
+                        new ObligationReport(one.name(), one.where(), one.verdict(), one.effort(), Duration.ZERO, true))
+                .toList();
+        return new ClaimReport(it.name(), it.kind(), it.where(), it.verdict(), it.scope(), all, it.diagnosis());
     }
 }

@@ -5,6 +5,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.store.LemmaFolder;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,8 @@ public interface Backend {
             Reader reader,
             ProofStore store,
             Optional<SecondSolver> second,
-            Inference inference) {}
+            Inference inference,
+            Optional<LemmaFolder> lemmas) {}
 
     /**
      * What becomes of invariants that the specification lacks.

@@ -1,8 +1,10 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ObligationReport;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /** Receives the progress of a verification, from any thread. */
 @FunctionalInterface
@@ -47,9 +49,38 @@ public interface Progress {
 
     /**
      * The stated invariants do not suffice, and the search for others begins. If it finds some, all obligations are
-     * decided and reported again. The searches for runs go on meanwhile.
+     * decided and reported again. The costly searches for runs follow if a claim stays open.
      */
     default void inferring() {}
+
+    /**
+     * The search for invariants works on this obligation, until the next call or {@link #searched}.
+     *
+     * @param percentLeft of its budget, whenever it is asked
+     *
+     * @hidden
+     */
+    @Internal
+    default void resisting(String obligation, IntSupplier percentLeft) {}
+
+    /**
+     * Lemmas have closed all obligations of further claims. That is no verdict: the checks follow.
+     *
+     * @param statements the Java of all lemmas so far
+     * @param lemmaFile the same as the text of a lemma file
+     *
+     * @hidden
+     */
+    @Internal
+    default void closed(List<String> claims, List<String> statements, String lemmaFile) {}
+
+    /**
+     * The search for invariants has ended.
+     *
+     * @hidden
+     */
+    @Internal
+    default void searched() {}
 
     /** Tells nobody. */
     static Progress none() {

@@ -5,7 +5,9 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.store.LemmaFolder;
 import dev.earshot.verifier.store.ProofStore;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +36,8 @@ public final class Verifier {
 
     /** A verifier with these options that reuses the results in the store. */
     public Verifier(Options options, Progress progress, Reader reader, ProofStore store) {
-        this(new Backend.Setup(options, progress, reader, store, Optional.empty(), Backend.Inference.SUGGEST));
+        this(new Backend.Setup(
+                options, progress, reader, store, Optional.empty(), Backend.Inference.SUGGEST, Optional.empty()));
     }
 
     /**
@@ -50,7 +53,13 @@ public final class Verifier {
     /** A verifier that proves everything anew and asks a second solver about every proof. */
     public Verifier(Options options, Progress progress, Reader reader, SecondSolver second) {
         this(new Backend.Setup(
-                options, progress, reader, ProofStore.none(), Optional.of(second), Backend.Inference.SUGGEST));
+                options,
+                progress,
+                reader,
+                ProofStore.none(),
+                Optional.of(second),
+                Backend.Inference.SUGGEST,
+                Optional.empty()));
     }
 
     private Verifier(Backend.Setup setup) {
@@ -72,7 +81,32 @@ public final class Verifier {
                 setup.reader(),
                 setup.store(),
                 setup.second(),
-                infers ? Backend.Inference.PROVE : Backend.Inference.OFF));
+                infers ? Backend.Inference.PROVE : Backend.Inference.OFF,
+                setup.lemmas()));
+    }
+
+    /**
+     * A new verifier with the settings of this one that {@linkplain #inferring infers} invariants, and first tries the
+     * lemmas in a folder. They are proved like any other invariant, so a stale or damaged file costs only time.
+     *
+     * <pre>{@code
+     * Report report = new Verifier().withLemmas(Path.of("earshot-lemmas"), false).verify(protocol);
+     * }</pre>
+     *
+     * @param folder has a file for each algorithm; need not exist
+     * @param saves whether a verification of all claims writes the lemmas that it has proved; a note in the report says
+     *     if that fails
+     * @since 0.6.0
+     */
+    public Verifier withLemmas(Path folder, boolean saves) {
+        return new Verifier(new Backend.Setup(
+                setup.options(),
+                setup.progress(),
+                setup.reader(),
+                setup.store(),
+                setup.second(),
+                Backend.Inference.PROVE,
+                Optional.of(new LemmaFolder(folder, saves))));
     }
 
     /**

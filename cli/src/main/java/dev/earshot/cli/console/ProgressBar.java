@@ -65,6 +65,12 @@ public final class ProgressBar implements AutoCloseable {
         }
     }
 
+    /** Shows this text in place of the bar, from the next {@link #still} on. */
+    public synchronized void status(String text) {
+        bar = "";
+        last = text;
+    }
+
     /**
      * Shows that the work continues, and the elapsed time. Call it periodically from another thread, since one task may
      * take long.

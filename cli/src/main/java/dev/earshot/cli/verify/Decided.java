@@ -16,10 +16,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -41,6 +43,11 @@ public final class Decided implements AutoCloseable {
     private Optional<Map.Entry<String, Trace>> refutation = Optional.empty();
     private Optional<ObligationReport> notInductive = Optional.empty();
     private boolean isInferring;
+    private InferredSoFar inferred;
+    private Optional<Supplier<String>> goal = Optional.empty();
+    /** By open obligation, its claim. */
+    private final Map<String, String> open = new HashMap<>();
+
     private String protocol = "";
     private IOException failure;
     private boolean isInterrupted;
@@ -65,6 +72,8 @@ public final class Decided implements AutoCloseable {
     synchronized void begin(Protocol<?> next) {
         protocol = next.name();
         lines.clear();
+        open.clear();
+        inferred = new InferredSoFar(console, next);
         advised.clear();
         notInductive = Optional.empty();
         isInferring = false;
@@ -81,6 +90,17 @@ public final class Decided implements AutoCloseable {
         isInferring = true;
     }
 
+    /** Keeps what the search for invariants works on, if anything. */
+    synchronized void resisting(Optional<Supplier<String>> now) {
+        goal = now;
+    }
+
+    /** Keeps what that search has achieved, and returns the claims that were not closed before. */
+    synchronized List<String> closed(List<String> claims, List<String> statements, String lemmaFile) {
+        lines.keySet().removeIf(obligation -> open.containsKey(obligation) && claims.contains(open.get(obligation)));
+        return inferred.add(claims, statements, lemmaFile);
+    }
+
     /** Keeps the advice on an open claim. */
     synchronized void advised(ClaimReport claim) {
         advised.add(claim);
@@ -95,6 +115,7 @@ public final class Decided implements AutoCloseable {
         if (!isInferring && notInductive.isEmpty() && decided.verdict() instanceof Verdict.NotInductive) {
             notInductive = Optional.of(decided);
         }
+        open.compute(decided.name(), (name, was) -> decided.verdict().isGood() ? null : claim);
         lines.put(
                 decided.name(),
                 "  " + decided.verdict().strength() + "   " + decided.name() + "   " + decided.where() + "\n");
@@ -122,7 +143,9 @@ public final class Decided implements AutoCloseable {
         isInterrupted = true;
         console.err()
                 .print("interrupted; of " + protocol + " " + Words.count(lines.size(), "obligation")
-                        + " had been decided, and no claim\n" + String.join("", lines.values()));
+                        + " had been decided, and "
+                        + (inferred.claims() == 0 ? "no claim" : Words.count(inferred.claims(), "claim") + " closed")
+                        + "\n" + String.join("", lines.values()));
         console.err().flush();
         console.err()
                 .print(refutation
@@ -134,7 +157,11 @@ public final class Decided implements AutoCloseable {
     }
 
     private String adviceOnInference() {
-        return notInductive
+        return inferred.text()
+                + goal.map(it -> "inference stopped with " + it.get() + "\n").orElse("")
+                + notInductive
+                        // the lemmas may exclude its state
+                        .filter(any -> !inferred.hasLemmas())
                         .map(it -> "without inference " + it.verdict().strength() + "   " + it.name() + "   "
                                 + it.where() + "\n" + RunTable.of(((Verdict.NotInductive) it.verdict()).step()))
                         .orElse("")

@@ -14,6 +14,7 @@ import dev.earshot.cli.options.Stated;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Disagreement;
@@ -82,6 +83,9 @@ public final class VerifyCommand implements Command {
 
     @Option(names = "--no-infer", description = "Prove from the stated invariants alone, and infer no others.")
     boolean noInfer;
+
+    @Mixin
+    LemmaOptions lemmas;
 
     @Option(
             names = "--obligations",
@@ -188,6 +192,17 @@ public final class VerifyCommand implements Command {
                 solver.tryOut();
             }
         }
+        if (lemmas.saves && (quick || noInfer || !claims.isEmpty())) {
+            throw new InputException(
+                    "--save-lemmas saves what is inferred for all claims; give it without --quick, --no-infer and --claim");
+        }
+        Optional<UnchangedRun> unchanged = unchanged(console, protocols);
+        Optional<String> known = unchanged.flatMap(UnchangedRun::output);
+        if (known.isPresent()) {
+            console.out().print(known.get());
+            console.out().flush();
+            return Exit.HOLDS;
+        }
         RunFiles files = new RunFiles("verify", console, folder, classPath);
         KeptRuns runs = new KeptRuns(files);
         List<Report> reports;
@@ -208,7 +223,28 @@ public final class VerifyCommand implements Command {
                             + entry.unproved().orElseThrow() + "; try earshot explore and earshot sample\n\n");
         }
         print(console, whole);
+        unchanged.ifPresent(it -> it.keep(reports.get(0)));
         return Exit.ofCode(whole.exitCode());
+    }
+
+    /** Present if the command only prints the summary of one algorithm of the user. */
+    private Optional<UnchangedRun> unchanged(Console console, List<Protocol<?>> protocols) {
+        List<Path> places = new ArrayList<>(classPath.places(console));
+        boolean printsMore = format != Format.TEXT || folder != null || obligations || verbose || annotations;
+        boolean doesMore = noCache || quick || seeds != null || second != null || lemmas.saves;
+        if (printsMore
+                || doesMore
+                || places.isEmpty()
+                || protocols.size() != 1
+                || !Inside.parts(protocols.get(0)).isEmpty()) {
+            return Optional.empty();
+        }
+        places.add(lemmas.folder(console).file(protocols.get(0)));
+        return Optional.of(new UnchangedRun(
+                given.orElseGet(() -> store(console)),
+                protocols.get(0),
+                places,
+                List.of(options(seed), claims, noInfer)));
     }
 
     /** All of them, loaded before the first is verified: what is wrong with the last is known at once. */
@@ -339,8 +375,9 @@ public final class VerifyCommand implements Command {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
                     : new Verifier(options, told, reader, solver);
-            Verifier verifier = stated.inferring(!noInfer);
-            return told.during(
+            Verifier verifier = stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
+                    .inferring(!noInfer);
+            Report report = told.during(
                     () -> {
                         decided.tell();
                         verifier.cancel();
@@ -349,6 +386,10 @@ public final class VerifyCommand implements Command {
                         }
                     },
                     () -> verifier.verify(protocol, Set.copyOf(claims)));
+            if (!lemmas.saves && !report.inferred().isEmpty()) {
+                told.suggestSaving();
+            }
+            return report;
         }
     }
 

@@ -12,10 +12,13 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Reports a verification's progress on stderr, the first false claim as soon as it is known, and how the obligations
@@ -27,6 +30,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final Protocol<?> protocol;
     private final ProgressBar progress;
     private final Decided decided;
+    /** What the search for invariants works on, while there is one. */
+    private volatile Optional<Supplier<String>> goal = Optional.empty();
+
+    private volatile boolean hasSearched;
     private final AtomicBoolean isRefuted = new AtomicBoolean();
     private final ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "earshot-progress");
@@ -46,14 +53,49 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
      */
     <T> T during(Runnable cancel, Interruption.Work<T> work) throws InterruptedException {
         return Interruption.possible(cancel, () -> {
-            beat.scheduleAtFixedRate(progress::still, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+            beat.scheduleAtFixedRate(this::still, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
             return work.get();
         });
     }
 
     @Override
     public void at(int done, int total, String task) {
-        progress.at(done, total, protocol.name() + ": finished " + task);
+        if (goal.isEmpty()) {
+            progress.at(done, total, protocol.name() + ": finished " + task);
+        }
+    }
+
+    void still() {
+        goal.ifPresent(it -> progress.status(it.get()));
+        progress.still();
+    }
+
+    @Override
+    public void resisting(String obligation, IntSupplier percentLeft) {
+        goal = Optional.of(() -> percentLeft.getAsInt() + " % of the budget left for \"" + obligation + '"');
+        decided.resisting(goal);
+    }
+
+    @Override
+    public void closed(List<String> claims, List<String> statements, String lemmaFile) {
+        for (String claim : decided.closed(claims, statements, lemmaFile)) {
+            progress.say("so far   " + protocol.name() + "." + claim + ": no obligation is open; the checks follow");
+        }
+    }
+
+    @Override
+    public void searched() {
+        hasSearched = true;
+        goal = Optional.empty();
+        decided.resisting(goal);
+        progress.status(protocol.name() + ": finished inferring");
+    }
+
+    /** Says how to avoid the search next time, if there was one. */
+    void suggestSaving() {
+        if (hasSearched) {
+            progress.say("to skip this inference after an edit, verify once with --save-lemmas");
+        }
     }
 
     @Override

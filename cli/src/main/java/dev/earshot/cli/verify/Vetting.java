@@ -7,6 +7,8 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.store.LemmaFolder;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +26,7 @@ public final class Vetting {
                             told,
                             SourceFolders.reader(console.directory()),
                             VerifyCommand.store(console))
-                    .inferring(true);
+                    .withLemmas(console.resolve(Path.of(LemmaFolder.USUAL)), false);
             Report report = told.during(
                     verifier::cancel,
                     () -> verifier.verify(protocol.parameters().isEmpty() ? protocol : protocol.fixed()));

@@ -14,21 +14,26 @@ import dev.earshot.verifier.bytecode.Reader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What an interruption prints, at the last moment before the report. */
 @Tag("slow")
 class DecidedTest {
-    private static String interrupted(Specification<OneThirdRule<Integer>> claims) {
+    @TempDir
+    Path caches;
+
+    private String interrupted(Specification<OneThirdRule<Integer>> claims) {
         return interrupted(claims, UnaryOperator.identity());
     }
 
-    private static String interrupted(Specification<OneThirdRule<Integer>> claims, UnaryOperator<Verifier> setup) {
+    private String interrupted(Specification<OneThirdRule<Integer>> claims, UnaryOperator<Verifier> setup) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(bytes, true, UTF_8);
-        Console console = new Console(Path.of(""), Path.of(""), err, err, false, false, false, () -> 0, new Folders());
+        Console console = new Console(Path.of(""), caches, err, err, false, false, false, () -> 0, new Folders());
         Protocol<OneThirdRule<Integer>> protocol = Protocol.of(OneThirdRule::new, claims);
         try (Decided decided = new Decided(console, null)) {
             try (VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
@@ -48,14 +53,46 @@ class DecidedTest {
     }
 
     @Test
-    void inference_leaves_a_counterexample_to_induction_and_a_next_step() {
+    void inference_leaves_its_closed_claims_their_lemmas_and_a_next_step() {
         assertThat(interrupted(
                         spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided())),
                         verifier -> verifier.inferring(true)))
                 .contains(
-                        "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed",
-                        "decides",
-                        "  next: state the algorithm's main invariant");
+                        "closed, but not cross-checked   OneThirdRule.claimed\n",
+                        "inferred so far:\n    spec.invariant(",
+                        "verify with --lemmas ",
+                        "  next: state the algorithm's main invariant")
+                .doesNotContain("NOT INDUCTIVE");
+        assertThat(caches.resolve("lemmas")).isNotEmptyDirectory();
+    }
+
+    @Test
+    @Tag("heavy")
+    void inference_without_a_lemma_leaves_a_counterexample_to_induction() {
+        assertThat(interrupted(
+                        spec -> spec.property("claimed", g -> g.phase() < 900), verifier -> verifier.inferring(true)))
+                .contains("without inference NOT INDUCTIVE n=1   at the start of Vote: claimed");
+    }
+
+    @Test
+    void progress_and_an_interruption_name_the_goal_that_resists_and_the_budget_that_is_left() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        AtomicLong nanos = new AtomicLong();
+        Console console = new Console(Path.of(""), caches, err, err, true, true, true, nanos::get, new Folders());
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress =
+                        new VerifyProgress(console, Protocol.of(OneThirdRule<Integer>::new), decided)) {
+            progress.inferring();
+            progress.resisting("Vote keeps: locked", () -> 40);
+            nanos.set(6_000_000_000L);
+            progress.still();
+            decided.tell();
+        }
+
+        assertThat(bytes.toString(UTF_8))
+                .contains("6 s, 40 % of the budget left for \"Vote keeps: locked\"")
+                .contains("inference stopped with 40 % of the budget left for \"Vote keeps: locked\"\n");
     }
 
     @Test

@@ -5,8 +5,14 @@ import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parameters.SmallestParameters;
 import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.ProofStore;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,16 +28,25 @@ import org.junit.jupiter.api.DynamicTest;
  * }
  * }</pre>
  *
- * <p>Where no verifier is given, it is {@link Verifier#Verifier()}, which proves everything anew. It
+ * <p>Where no verifier is given, one with the usual options is made. It
  * {@linkplain Verifier#inferring infers} missing invariants, unless the system property {@code earshot.noInfer} is
  * {@code true}. If the {@code enough} of a round can close it before it is good, a warning goes to {@code System.err};
  * it fails no test.
+ *
+ * <p>That verifier first {@linkplain Verifier#withLemmas tries the lemmas} in the folder {@code earshot-lemmas}, or in the
+ * one that {@code earshot.lemmas} names. It writes them only if {@code earshot.saveLemmas} is {@code true}. If
+ * {@code earshot.cache} names a folder, it keeps a {@link ProofStore} there.
  */
 public final class Earshot {
     private Earshot() {}
 
     private static ProtocolVerifier usual() {
-        return new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
+        String cache = System.getProperty("earshot.cache", "");
+        ProofStore store = cache.isEmpty() ? ProofStore.none() : ProofStore.in(Path.of(cache));
+        Path lemmas = Path.of(System.getProperty("earshot.lemmas", LemmaFolder.USUAL));
+        return new Verifier(Options.usual(), Progress.none(), Reader.create(), store)
+                .withLemmas(lemmas, Boolean.getBoolean("earshot.saveLemmas"))
+                .inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
     }
 
     private static Report warned(Report report) {

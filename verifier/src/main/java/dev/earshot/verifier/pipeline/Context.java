@@ -118,11 +118,12 @@ final class Context<P extends RoundProcess<?, ?>> {
         return new Context<>(this, inferred);
     }
 
-    /** The entry of lemmas that prove everything, after no search has found a run against a claim. */
-    Results.Entry<Lemmas> storedLemmas() {
+    /** The entry of lemmas that prove everything, as they were found with this lemma file. */
+    Results.Entry<Lemmas> storedLemmas(String lemmaFile) {
         return results.of(
                 Lemmas.class,
                 () -> List.of(
+                        lemmaFile,
                         code.ofAll(),
                         read,
                         system,
@@ -169,6 +170,15 @@ final class Context<P extends RoundProcess<?, ?>> {
     }
 
     Proofs proofs(Prover with) {
+        return proofs(with, this::tell);
+    }
+
+    /** Proofs from lemmas that may be given up, so nobody is told of them. */
+    Proofs trial() {
+        return proofs(prover, (obligation, report) -> {});
+    }
+
+    private Proofs proofs(Prover with, BiConsumer<ProofObligation, ObligationReport> told) {
         return new Proofs(
                 new Session(system, with, session.groups()),
                 with,
@@ -179,7 +189,7 @@ final class Context<P extends RoundProcess<?, ?>> {
                 this::execute,
                 culprits,
                 protocol.type().getName(),
-                this::tell);
+                told);
     }
 
     RunSearches<P> searches(RoundSystem of, BooleanSupplier needless, BiConsumer<String, Trace> told) {
@@ -209,6 +219,7 @@ final class Context<P extends RoundProcess<?, ?>> {
     void tellAll(Map<ProofObligation, Decision> decided) {
         if (!options.quick() && !scheduler.isCancelled() && !hasToldAll) {
             hasToldAll = true;
+            decided.forEach((obligation, decision) -> tell(obligation, decision.report()));
             progress.allDecided(decided.values().stream().map(Decision::report).toList());
         }
     }

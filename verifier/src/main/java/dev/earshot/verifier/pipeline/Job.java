@@ -112,19 +112,20 @@ final class Job<P extends RoundProcess<?, ?>> {
                         scheduler);
         Verdicts verdicts;
         Context<P> stated;
+        SavedLemmas<P> saved;
         try {
             stated = new Context<>(
                     protocol, reading.read().orElseThrow().model(), system, code, results, scheduler, setup);
-            Context<P> context = setup.inference() == Backend.Inference.PROVE
-                    ? stated.storedLemmas().find().map(stated::with).orElse(stated)
-                    : stated;
-            verdicts = new Verification<>(context, translation).verdicts();
+            boolean infers = setup.inference() == Backend.Inference.PROVE;
+            saved = new SavedLemmas<>(stated, whole, setup.lemmas().filter(any -> infers));
+            Context<P> context = infers ? saved.entry().find().map(stated::with).orElse(stated) : stated;
+            verdicts = new Verification<>(context, translation, saved).verdicts();
         } catch (AssertionError e) {
             // if the code was misread, report that error, since it caused this one
             translation.await();
             throw e;
         }
-        return assembled(reading, stated, verdicts, translation.await(), prover);
+        return assembled(reading, stated, saved, verdicts, translation.await(), prover);
     }
 
     private Report ofPart(Protocol<?> part) {
@@ -132,7 +133,13 @@ final class Job<P extends RoundProcess<?, ?>> {
                 part,
                 Set.of(),
                 new Backend.Setup(
-                        options, Progress.none(), setup.reader(), setup.store(), setup.second(), setup.inference()),
+                        options,
+                        Progress.none(),
+                        setup.reader(),
+                        setup.store(),
+                        setup.second(),
+                        setup.inference(),
+                        setup.lemmas()),
                 scheduler);
         job.isPart = true;
         Report report = job.report();
@@ -162,7 +169,12 @@ final class Job<P extends RoundProcess<?, ?>> {
     }
 
     private Report assembled(
-            Reading reading, Context<P> stated, Verdicts verdicts, Translation.Compared compared, Prover prover) {
+            Reading reading,
+            Context<P> stated,
+            SavedLemmas<P> saved,
+            Verdicts verdicts,
+            Translation.Compared compared,
+            Prover prover) {
         RoundSystem system = stated.system;
         List<String> notes = new ArrayList<>(Wording.replaced(protocol));
         if (verdicts.claims().isEmpty() && claims.stream().anyMatch(Accounting::isDefinedness)) {
@@ -178,6 +190,8 @@ final class Job<P extends RoundProcess<?, ?>> {
         List<ClaimReport> decided =
                 doubt(opinion).map(why -> unproved(verdicts.claims(), why)).orElse(verdicts.claims());
         revocable(decided).ifPresent(notes::add);
+        notes.addAll(saved.close(
+                verdicts, claims.isEmpty() && !options.quick() && doubt(opinion).isEmpty()));
         List<Liveness> liveness =
                 isPart ? List.of() : new LivenessTasks(stated, verdicts.lemmas(), rules).of(decided, className);
         return new Report(

@@ -22,7 +22,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Evaluates inferred invariants on random runs of the real code. They have no code that the explorer could run. */
@@ -33,8 +32,8 @@ final class LemmaCheck {
 
     private LemmaCheck() {}
 
-    /** The first of the invariants that is false in an executed state. */
-    static <P extends RoundProcess<?, ?>> Optional<String> broken(Context<P> context, List<GuidedClaim> invariants) {
+    /** The names of the invariants that are false in an executed state. */
+    static <P extends RoundProcess<?, ?>> Set<String> broken(Context<P> context, List<GuidedClaim> invariants) {
         Set<String> broken = new LinkedHashSet<>();
         for (int n : context.session.groups().allowed().stream().limit(GROUPS).toList()) {
             List<Protocol<P>> allowed = context.instances.among(n);
@@ -57,7 +56,7 @@ final class LemmaCheck {
                 // no run can be made up, or a term has no value here; the proof does not rest on runs
             }
         }
-        return broken.stream().findFirst();
+        return broken;
     }
 
     private static <P extends RoundProcess<?, ?>> Structure state(RoundSystem system, Lockstep<P> run) {

@@ -1,9 +1,12 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.inference.search.Restored;
 import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.store.StoredTerm;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that a verification takes from the search for invariants, in a form that can be stored. It can only add to what
@@ -38,15 +42,15 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
     record Step(int termination, int link, Map<Integer, StoredTerm> at) {}
 
     /** What the search adds to the system. */
-    static Lemmas of(Search.Found found, RoundSystem system) {
-        List<Invariant> invariants = found.invariants().stream()
+    static Lemmas of(List<Search.Invariant> found, List<Search.Step> ends, RoundSystem system) {
+        List<Invariant> invariants = found.stream()
                 .map(Search.Invariant::claim)
                 .map(it -> new Invariant(it.name(), it.kind() == StatedClaim.Kind.INVARIANT_SINCE_START, stored(it)))
                 .toList();
         List<Step> steps = new ArrayList<>();
         for (int t = 0; t < system.terminations().size(); t++) {
             RoundChain chain = system.terminations().get(t);
-            for (Search.Step step : found.steps()) {
+            for (Search.Step step : ends) {
                 if (step.termination().equals(chain.name())
                         && step.link() < chain.links().size() - 1) {
                     int round =
@@ -55,7 +59,23 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
                 }
             }
         }
-        return new Lemmas(invariants, steps, found.statements());
+        return new Lemmas(
+                invariants,
+                steps,
+                Stream.concat(
+                                found.stream().map(Search.Invariant::statement),
+                                ends.stream().map(Search.Step::comment))
+                        .toList());
+    }
+
+    /** The text of a lemma file. */
+    String text(Protocol<?> protocol, RoundSystem system) {
+        List<Restored.Step> ends = new ArrayList<>();
+        steps.forEach(step -> step.at()
+                .values()
+                .forEach(it -> ends.add(new Restored.Step(
+                        system.terminations().get(step.termination()).name(), step.link(), it.term()))));
+        return new LemmaText(protocol, system).write(claims(), ends);
     }
 
     private static Map<Integer, StoredTerm> stored(GuidedClaim claim) {

@@ -87,6 +87,20 @@ final class Speculation<P extends RoundProcess<?, ?>> {
         return decided;
     }
 
+    /** Queues the first runs alone, for obligations that are all proved. */
+    Speculation<P> afterProofs() {
+        state = State.PROVED;
+        context.scheduler.queue(exploring);
+        return this;
+    }
+
+    /** Stores the first runs after inference has proved all, unless they were cut short. */
+    void keepFirstRuns() {
+        if (!isPartial) {
+            crossCheck();
+        }
+    }
+
     /** The proofs, unless a run has cancelled them. */
     Optional<Proofs> proofs() {
         return prover.isCancelled() ? Optional.empty() : Optional.of(proofs);

@@ -2,24 +2,24 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.Account;
+import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
-import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +46,12 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
         boolean isAllProved() {
             return Verification.areProved(decided);
         }
+
+        private Set<String> unproved() {
+            return Verification.failed(decided, context.options).keySet().stream()
+                    .map(ProofObligation::name)
+                    .collect(Collectors.toSet());
+        }
     }
 
     private final Context<P> stated;
@@ -63,52 +69,40 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
                         && each.getValue().outcome().orElse(null) instanceof Outcome.Refuted);
     }
 
-    /** Searches invariants beside the last runs, and proves them. Empty if a run breaks a claim. */
-    Optional<Result<P>> searchedBeside(RunSearches<P> runs) {
-        Prover prover = stated.scheduler.prover(stated.options.proving());
-        LastSearches last = new LastSearches(runs, prover::cancel);
-        if (stated.options.threads() > 1) {
-            last.start();
-        } else if (!last.findNothing()) {
-            return Optional.empty();
-        }
-        Search.Found found;
-        try {
-            found = searched(prover);
-        } catch (RuntimeException e) {
-            // the verdicts from the stated invariants do not depend on the search
-            return last.findNothing()
-                    ? Optional.of(
-                            unchanged("the search for invariants failed; please report it with the algorithm: " + e))
-                    : Optional.empty();
-        }
-        boolean closesAll = before.entrySet().stream()
-                .allMatch(each -> each.getValue().isProved()
-                        || found.closed().contains(each.getKey().name()));
-        if (!closesAll) {
-            return last.findNothing() ? Optional.of(proved(found)) : Optional.empty();
-        }
-        Result<P> result = last.suspendedFor(() -> proved(found), Result::isAllProved);
-        // a run beside a proof is kept, to be reported as a disagreement
-        return last.findNothing() || result.isAllProved() ? Optional.of(result) : Optional.empty();
-    }
-
-    private Search.Found searched(Prover prover) {
+    /**
+     * Searches invariants, and proves them. A search from saved lemmas comes first. If it leaves something open, the
+     * search without them follows, so that no file loses a proof.
+     */
+    Result<P> searched(SavedLemmas<P> saved) {
         if (!stated.scheduler.isCancelled()) {
             stated.progress.inferring();
         }
-        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
-        return DeepStack.call(() -> Search.run(
-                stated.protocol,
-                stated.instances::among,
-                new Session(stated.system, prover, stated.session.groups()),
-                prover,
-                authored(),
-                (long) (share * Search.EFFORT),
-                stated.progress::at));
+        Optional<Result<P>> extended = saved.extended(this);
+        if (extended.filter(Result::isAllProved).isPresent()) {
+            return extended.get();
+        }
+        Result<P> anew = searchedFrom(List.of(), stated.system, before);
+        return extended.filter(it -> anew.unproved().containsAll(it.unproved())).orElse(anew);
     }
 
-    private Result<P> proved(Search.Found found) {
+    /** Searches the invariants that a system lacks which has the known ones, and these decisions. */
+    Result<P> searchedFrom(List<Search.Invariant> known, RoundSystem system, Map<ProofObligation, Decision> decided) {
+        Prover prover = stated.scheduler.prover(stated.options.proving());
+        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
+        long effort = (long) (share * Search.EFFORT);
+        SearchProgress progress = new SearchProgress(stated, effort, known, decided);
+        progress.tell(progress.with(List.of(), List.of()));
+        Search.Found found;
+        try {
+            Session session = new Session(system, prover, stated.session.groups());
+            found = DeepStack.call(() -> Search.run(
+                    stated.protocol, stated.instances::among, session, prover, taken(stated), effort, progress));
+        } catch (RuntimeException e) {
+            // the verdicts from the stated invariants do not depend on the search
+            return unchanged("the search for invariants failed; please report it with the algorithm: " + e);
+        } finally {
+            stated.progress.searched();
+        }
         List<String> notes = switch (found.ending()) {
             case PROVED, CANCELLED -> List.of();
             case STUCK ->
@@ -117,7 +111,7 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
                 List.of("inference reached its budget; state an invariant for the open goal, or raise --effort");
             case REFUTED -> List.of("inference stopped, as one of its random runs breaks a claim; try earshot sample");
         };
-        return proved(Lemmas.of(found, stated.system), found.open(), notes);
+        return proved(progress.with(found.invariants(), found.steps()), found.open(), notes);
     }
 
     /** Checks and proves lemmas, wherever they come from. */
@@ -127,7 +121,9 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
         }
         Optional<String> fault = malformed(lemmas)
                 .map(name -> '"' + name + "\" is no new claim about a state")
-                .or(() -> LemmaCheck.broken(stated, lemmas.claims()).map(name -> "a run breaks \"" + name + '"'));
+                .or(() -> LemmaCheck.broken(stated, lemmas.claims()).stream()
+                        .findFirst()
+                        .map(name -> "a run breaks \"" + name + '"'));
         if (fault.isPresent()) {
             return rejected(fault.get());
         }
@@ -154,9 +150,7 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
 
     /** Induction is unsound for a formula about heard-of sets or the next state, as these change their meaning. */
     private Optional<String> malformed(Lemmas lemmas) {
-        Set<String> taken = new HashSet<>(stated.system.stated());
-        taken.addAll(authored());
-        taken.add(Obligations.DEFINEDNESS);
+        Set<String> taken = taken(stated);
         for (Lemmas.Invariant each : lemmas.invariants()) {
             if (!taken.add(each.name()) || !isOfState(each.at().values())) {
                 return Optional.of(each.name());
@@ -170,16 +164,7 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isOfState(Collection<StoredTerm> formulas) {
-        Set<Function> known = new HashSet<>(List.of(
-                Function.N,
-                Function.NUMBER,
-                Function.POSITION,
-                Function.IN_TURN,
-                Vocabulary.PHASE,
-                Vocabulary.COORDINATOR,
-                Vocabulary.ALIVE));
-        known.addAll(stated.system.parameters());
-        stated.system.functions().forEach(field -> known.addAll(List.of(field, Tense.INITIAL.of(field))));
+        List<Function> known = LemmaText.vocabulary(stated.system);
         return formulas.stream()
                 .map(StoredTerm::term)
                 .allMatch(it -> it.free().isEmpty()
@@ -187,11 +172,13 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
                                 .allMatch(used -> known.contains(used) || used.role() == Role.UNSPECIFIED));
     }
 
-    /** The names of all the author's claims, also of those that are not asked for. */
-    private Set<String> authored() {
-        return Account.of(stated.protocol.spec()).entries().stream()
-                .map(Account.Entry::name)
-                .collect(Collectors.toSet());
+    /** The names that no lemma may have: obligations, runs and the proofs of parts refer to a claim by its name. */
+    static Set<String> taken(Context<?> stated) {
+        Set<String> taken = FoundNames.taken(stated.system);
+        Account.of(stated.protocol.spec()).entries().forEach(it -> taken.add(it.name()));
+        stated.system.settled().forEach(part -> taken.addAll(part.claims()));
+        taken.addAll(List.of(Obligations.DEFINEDNESS, Violation.DEFINEDNESS));
+        return taken;
     }
 
     private Result<P> rejected(String why) {

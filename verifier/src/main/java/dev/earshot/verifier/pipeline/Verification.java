@@ -23,10 +23,11 @@ import java.util.stream.Stream;
  * The order of the tasks that decide the claims of one protocol.
  *
  * <ol>
+ *   <li>Try the lemmas of the lemma file. An edit that keeps them true ends here.
  *   <li>Speculate: try all proofs, beside the first exploration. A specification with all its invariants ends here.
  *   <li>Decide every obligation from the stated invariants, with the cheap searches for runs.
  *   <li>Work on what is open: infer the missing invariants, or else advise the author. The costly searches for runs
- *       belong to this stage.
+ *       follow if a claim is still open.
  *   <li>Conclude: {@link SideTasks} derives the verdicts, and cross-checks the proofs.
  * </ol>
  *
@@ -35,9 +36,11 @@ import java.util.stream.Stream;
 final class Verification<P extends RoundProcess<?, ?>> {
     private final Context<P> context;
     private final Translation<P> translation;
+    private final SavedLemmas<P> saved;
     private Optional<Advice> earlyAdvice = Optional.empty();
 
-    Verification(Context<P> context, Translation<P> translation) {
+    Verification(Context<P> context, Translation<P> translation, SavedLemmas<P> saved) {
+        this.saved = saved;
         this.context = context;
         this.translation = translation;
     }
@@ -48,6 +51,13 @@ final class Verification<P extends RoundProcess<?, ?>> {
      * @throws Disagreement if a run breaks a claim that was proved
      */
     Verdicts verdicts() {
+        Optional<Strengthening.Result<P>> bySaved =
+                mayInfer() ? saved.provingAll(translation::start) : Optional.empty();
+        if (bySaved.isPresent()) {
+            Speculation<P> exploration = new Speculation<>(bySaved.get().context()).afterProofs();
+            return inferred(bySaved.get(), exploration.crossCheck());
+        }
+
         Speculation<P> speculation = new Speculation<>(context);
         Optional<Map<ProofObligation, Decision>> attempted = speculation.prove(this::startValidation);
         if (attempted.filter(Verification::areProved).isPresent()) {
@@ -60,7 +70,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
 
         Strengthening<P> strengthening = new Strengthening<>(context, decided);
         return runs.isUndecided() && mayInfer() && strengthening.mayHelp()
-                ? byInference(strengthening, decided, runs)
+                ? byInference(strengthening.searched(saved), speculation, decided, runs)
                 : withAdvice(decided, runs);
     }
 
@@ -102,11 +112,16 @@ final class Verification<P extends RoundProcess<?, ?>> {
 
     /** The verdicts with inferred invariants, unless a run breaks a claim. */
     private Verdicts byInference(
-            Strengthening<P> strengthening, Map<ProofObligation, Decision> decided, RunSearches<P> runs) {
-        return strengthening
-                .searchedBeside(runs)
-                .map(result -> inferred(result, runs))
-                .orElseGet(() -> asStated(decided, runs, runs.notes()));
+            Strengthening.Result<P> result,
+            Speculation<P> speculation,
+            Map<ProofObligation, Decision> decided,
+            RunSearches<P> runs) {
+        if (result.isAllProved()) {
+            speculation.keepFirstRuns();
+            return inferred(result, runs);
+        }
+        runs.last(() -> false);
+        return runs.broken().isEmpty() ? inferred(result, runs) : asStated(decided, runs, runs.notes());
     }
 
     private Verdicts inferred(Strengthening.Result<P> result, RunSearches<P> runs) {
@@ -114,7 +129,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
         translation.start(stronger.system, stronger.obligations);
         boolean isAllProved = result.isAllProved();
         if (isAllProved && runs.broken().isEmpty()) {
-            context.storedLemmas().keep(stronger.lemmas);
+            saved.entry().keep(stronger.lemmas);
         }
         UnaryOperator<List<ClaimReport>> advising = claims -> {
             Advice advice = advice(stronger, claims, result.decided());

@@ -44,19 +44,23 @@ public final class KeptText {
 
     /** Stores a text atomically. A failed write is ignored. */
     public static void keep(Path place, String text) {
-        Path unfinished = place.resolveSibling(
-                "." + place.getFileName() + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
         try {
-            Files.createDirectories(place.getParent());
-            try {
-                Files.writeString(unfinished, text + sum(place, text), StandardOpenOption.CREATE_NEW);
-                Files.move(unfinished, place, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(unfinished);
-            }
+            replace(place, text + sum(place, text));
         } catch (IOException e) {
             // an unstored result is recomputed; the answer does not depend on the cache
             return;
+        }
+    }
+
+    static void replace(Path place, String text) throws IOException {
+        Path unfinished = place.resolveSibling(
+                "." + place.getFileName() + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
+        Files.createDirectories(place.getParent());
+        try {
+            Files.writeString(unfinished, text, StandardOpenOption.CREATE_NEW);
+            Files.move(unfinished, place, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
         }
     }
 

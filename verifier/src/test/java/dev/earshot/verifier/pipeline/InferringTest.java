@@ -161,14 +161,14 @@ class InferringTest {
 
     @Test
     @Tag("medium")
-    void a_run_that_is_found_beside_the_search_gives_the_report_of_one_thread() {
+    void a_run_that_is_found_after_the_search_gives_the_report_of_one_thread() {
         Protocol<Fuse> late = also(spec -> spec.property("small", g -> g.n() < 6));
         Report alone = verifier(1, ProofStore.none(), Options.usual(), 20).verify(late);
-        assertThat(searches).as("%s", summary(alone)).hasValue(0);
+        assertThat(searches).as("%s", summary(alone)).hasValue(1);
 
         Report beside = verifier(2, ProofStore.none(), Options.usual(), 20).verify(late);
 
-        assertThat(searches).hasValue(1);
+        assertThat(searches).hasValue(2);
         assertThat(verdict(beside, "small")).isInstanceOf(Verdict.Refuted.class);
         assertThat(summary(beside)).isEqualTo(summary(alone));
     }

@@ -55,7 +55,8 @@ class StrengtheningTest {
                 Reader.create(),
                 ProofStore.none(),
                 Optional.empty(),
-                Backend.Inference.PROVE);
+                Backend.Inference.PROVE,
+                Optional.empty());
         RoundSystem system =
                 Reader.create().read(protocol).system().orElseThrow().model();
         try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {

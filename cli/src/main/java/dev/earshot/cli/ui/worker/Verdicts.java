@@ -17,7 +17,9 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.store.LemmaFolder;
 import dev.earshot.verifier.store.ProofStore;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,6 +69,7 @@ final class Verdicts {
                         new InferenceProgress(),
                         SourceFolders.reader(console.directory()),
                         store)
+                .withLemmas(console.resolve(Path.of(LemmaFolder.USUAL)), false)
                 .inferring(Boolean.parseBoolean(form.text("infer")))
                 .verify(protocol);
         List<Draft> runs = new ArrayList<>();

@@ -19,6 +19,7 @@ tasks.test {
     maxHeapSize = "2g"
     // Z3 is native code, and proofs take less CPU without the optimising compiler
     jvmArgs("--enable-native-access=ALL-UNNAMED", "@compiler@")
+    systemProperty("earshot.cache", "build/earshot-cache")
     // the message of a failure has the counterexample and the command that replays it
     testLogging.exceptionFormat = TestExceptionFormat.FULL
 }

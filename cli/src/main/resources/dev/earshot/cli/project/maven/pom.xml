@@ -34,6 +34,9 @@
         <configuration>
           <!-- Z3 is native code, and proofs take less CPU without the optimising compiler -->
           <argLine>--enable-native-access=ALL-UNNAMED @compiler@</argLine>
+          <systemPropertyVariables>
+            <earshot.cache>${project.build.directory}/earshot-cache</earshot.cache>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

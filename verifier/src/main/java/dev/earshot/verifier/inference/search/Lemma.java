@@ -35,6 +35,14 @@ final class Lemma {
         this.cost = cost;
     }
 
+    /** A formula from a lemma file. */
+    Lemma(Term term) {
+        this.clause = Optional.empty();
+        this.property = Optional.empty();
+        this.readings = point -> term;
+        this.cost = 0;
+    }
+
     Lemma(GuidedClaim property, int rounds) {
         this.clause = Optional.empty();
         this.property = Optional.of(property);

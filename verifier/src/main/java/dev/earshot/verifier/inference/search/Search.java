@@ -11,7 +11,6 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -126,7 +126,7 @@ public final class Search {
             Prover prover,
             Set<String> reserved,
             long effort,
-            Workers.Told progress) {
+            SearchListener progress) {
         RoundSystem system = session.model();
         Budget budget = new Budget(effort, prover::isCancelled);
         StateParts parts = new StateParts(protocol, system);
@@ -148,7 +148,11 @@ public final class Search {
             Supporter supporter = new Supporter(grammar, examples, induction, budget);
             ProofGraph graph = new ProofGraph(induction, examples, supporter, progress);
             Search search = new Search(induction, graph, budget);
-            Ending ending = groups.isEmpty() ? Ending.STUCK : search.pursueAll();
+            Set<String> taken = FoundNames.taken(system);
+            taken.addAll(reserved);
+            Ending ending = groups.isEmpty()
+                    ? Ending.STUCK
+                    : search.pursueAll(progress, () -> new Statements(protocol, parts, taken));
             if (prover.isCancelled() || ending == Ending.REFUTED) {
                 return new Found(
                         prover.isCancelled() ? Ending.CANCELLED : ending,
@@ -161,8 +165,6 @@ public final class Search {
                         0,
                         budget.spent());
             }
-            Set<String> taken = FoundNames.taken(system);
-            taken.addAll(reserved);
             Statements statements = new Statements(protocol, parts, taken);
             Points points = induction.points;
             List<Invariant> invariants = statements.of(graph.proved(point -> !points.isGap(point)));
@@ -202,7 +204,7 @@ public final class Search {
                 .toList();
     }
 
-    private Ending pursueAll() {
+    private Ending pursueAll(SearchListener listener, Supplier<Statements> naming) {
         Ending ending = Ending.PROVED;
         for (Induction.Wanted wanted : induction.wanted.stream()
                 .sorted(Comparator.comparingInt(Search::rank))
@@ -212,10 +214,17 @@ public final class Search {
                 continue;
             }
             budget.startGoal();
+            listener.pursues(obligation, budget::spent);
             try {
                 if (!pursue(wanted)) {
                     failed.add(obligation);
                     ending = ending == Ending.PROVED ? Ending.STUCK : ending;
+                } else if (closed.contains(obligation.name())) {
+                    Points points = induction.points;
+                    listener.closed(
+                            obligation,
+                            naming.get().of(graph.proved(point -> !points.isGap(point))),
+                            naming.get().steps(graph.proved(points::isGap), points));
                 }
             } catch (Budget.Spent e) {
                 failed.add(obligation);

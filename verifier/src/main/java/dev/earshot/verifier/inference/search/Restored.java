@@ -1,0 +1,75 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Names the formulas of a lemma file as a search would. So no name or Java in a report comes from the file. */
+public final class Restored {
+    /** What holds after a good round, which is counted from 0. */
+    public record Step(String termination, int link, Term formula) {}
+
+    private final Statements statements;
+    private final Points points;
+    private final List<Search.Invariant> invariants = new ArrayList<>();
+    private final List<Lemma.At> steps = new ArrayList<>();
+
+    /** No lemmas yet. Their names differ from each other, but may be those of stated claims. */
+    public Restored(Protocol<?> protocol, RoundSystem system) {
+        this.statements = new Statements(protocol, new StateParts(protocol, system), Set.of());
+        this.points = new Points(system);
+    }
+
+    /** The claims that may serve as lemmas. */
+    public static List<GuidedClaim> properties(RoundSystem system) {
+        return system.claims().stream().filter(ProofGraph::isProperty).toList();
+    }
+
+    /** A variable to bind. The names of lemmas depend on the roles that the search gives to p, q and r. */
+    public static Var variable(String name, Sort sort) {
+        return Stream.of(Grammar.P, Grammar.Q, Clause.R)
+                .filter(it -> it.name().equals(name) && it.sort().equals(sort))
+                .findFirst()
+                .orElseGet(() -> Var.fresh(name, sort));
+    }
+
+    /** Adds a formula that holds at the start of these rounds. */
+    public void invariant(Term formula, List<Integer> rounds) {
+        add(new Lemma(formula), rounds.stream());
+    }
+
+    /** Adds a property, at those of these rounds at which it is claimed. */
+    public void property(GuidedClaim claim, List<Integer> rounds) {
+        add(new Lemma(claim, 0), rounds.stream().filter(round -> claim.at(round).isPresent()));
+    }
+
+    private void add(Lemma lemma, Stream<Integer> rounds) {
+        invariants.addAll(statements.of(rounds.distinct().map(lemma::at).toList()));
+    }
+
+    /** Adds a step, unless the author has stated one there. */
+    public void step(Step step) {
+        int point = points.before(step.termination(), step.link() + 1);
+        if (points.isGap(point)) {
+            step.formula().operands(Operator.AND).forEach(it -> steps.add(new Lemma(it).at(point)));
+        }
+    }
+
+    /** The invariants so far. */
+    public List<Search.Invariant> invariants() {
+        return List.copyOf(invariants);
+    }
+
+    /** The steps so far. */
+    public List<Search.Step> steps() {
+        return statements.steps(steps, points);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.inference.search.Restored;
+import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.lemmas.LemmaText;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.pipeline.Proofs.Decision;
+import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The lemma file of one verification. Its lemmas are guesses: like those of a search, they only add claims, each with
+ * its own obligations. Whatever goes wrong with them, the verification goes on as it would without the file.
+ *
+ * @param <P> the processes
+ */
+final class SavedLemmas<P extends RoundProcess<?, ?>> {
+    private static final int QUOTED_CHARS = 160;
+
+    private final Context<P> stated;
+    private final Optional<LemmaFolder> folder;
+    private final List<String> problems = new ArrayList<>();
+    private final List<Search.Invariant> invariants = new ArrayList<>();
+    private List<Search.Step> steps = List.of();
+    private String text = "";
+
+    /** @param whole the system with the claims that are not asked for, too */
+    SavedLemmas(Context<P> stated, RoundSystem whole, Optional<LemmaFolder> folder) {
+        this.stated = stated;
+        this.folder = folder;
+        try {
+            text = folder.isPresent() ? folder.get().read(stated.protocol) : "";
+            if (!text.isEmpty()) {
+                Restored restored = new Restored(stated.protocol, whole);
+                problems.addAll(new LemmaText(stated.protocol, whole).read(text, restored));
+                steps = restored.steps();
+                invariants.addAll(restored.invariants());
+                // the author has pasted these
+                Set<String> taken = Strengthening.taken(stated);
+                invariants.removeIf(it -> taken.contains(it.claim().name()));
+            }
+        } catch (IOException | RuntimeException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The entry of the lemmas that have proved everything with this very file. */
+    Results.Entry<Lemmas> entry() {
+        return stated.storedLemmas(text);
+    }
+
+    /** The decisions, if the lemmas that no run breaks prove everything. */
+    Optional<Strengthening.Result<P>> provingAll(Runnable crossChecks) {
+        return guarded(() -> {
+            Set<String> broken = LemmaCheck.broken(stated, lemmas(steps).claims());
+            invariants.removeIf(it -> broken.contains(it.claim().name()));
+            Context<P> stronger = stated.with(lemmas(steps));
+            return stronger.trial()
+                    .attempt(crossChecks, stronger::tellAll)
+                    .filter(Verification::areProved)
+                    .map(decided -> new Strengthening.Result<>(stronger, decided, Optional.empty(), List.of()));
+        });
+    }
+
+    /** Drops invariants until the rest is inductive, and lets a search go on from there. */
+    Optional<Strengthening.Result<P>> extended(Strengthening<P> strengthening) {
+        return guarded(() -> {
+            while (!invariants.isEmpty() && !stated.scheduler.isCancelled()) {
+                Context<P> stronger = stated.with(lemmas(List.of()));
+                Proofs proofs = stronger.trial();
+                if (drop(proofs.refuted().keySet().stream())) {
+                    continue;
+                }
+                Map<ProofObligation, Decision> decided = proofs.decide(Set.of());
+                if (!drop(Verification.failed(decided, stated.options).keySet().stream())) {
+                    return Optional.of(strengthening.searchedFrom(invariants, stronger.system, decided));
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private boolean drop(Stream<ProofObligation> failed) {
+        Set<String> names = failed.map(ProofObligation::claim).collect(Collectors.toSet());
+        return invariants.removeIf(it -> names.contains(it.claim().name()));
+    }
+
+    private Lemmas lemmas(List<Search.Step> with) {
+        return Lemmas.of(invariants, with, stated.system);
+    }
+
+    private <R> Optional<R> guarded(Supplier<Optional<R>> use) {
+        try {
+            return lemmas(steps).isEmpty() ? Optional.empty() : use.get();
+        } catch (RuntimeException | AssertionError e) {
+            // a file can hold formulas that no claim in Java gives, and that the prover refuses
+            problems.add("the prover cannot use its lemmas: " + e.getMessage());
+            invariants.clear();
+            steps = List.of();
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Writes the file if that was asked for, and returns the notes on it. While a claim is open, an edit may be wrong, so
+     * the file is only added to.
+     *
+     * @param isFinal whether all claims were asked for, and the checks have ended without a doubt
+     */
+    List<String> close(Verdicts verdicts, boolean isFinal) {
+        if (folder.isEmpty()) {
+            return List.of();
+        }
+        String name = "the lemma file " + folder.get().file(stated.protocol).getFileName();
+        if (folder.get().saves()
+                && isFinal
+                && !(text.isEmpty() && verdicts.lemmas().isEmpty())) {
+            String next = verdicts.lemmas().text(stated.protocol, stated.system);
+            if (!Verification.areProved(verdicts.decided())
+                    && !next.lines().toList().containsAll(text.lines().toList())) {
+                return List.of(name + " is not replaced while a claim is open, since it would lose lemmas");
+            }
+            try {
+                folder.get().write(stated.protocol, next);
+                return List.of(name + " is saved; commit it");
+            } catch (IOException e) {
+                return List.of(
+                        name + " is not saved, since " + folder.get().path() + " is no folder that can be written");
+            }
+        }
+        return problems.stream()
+                .limit(1)
+                .map(it -> it.substring(0, Math.min(it.length(), QUOTED_CHARS)).replaceAll("\\p{C}", "?"))
+                .map(it -> name + " is not used in full (" + it + "); renew it with earshot verify --save-lemmas")
+                .toList();
+    }
+}
