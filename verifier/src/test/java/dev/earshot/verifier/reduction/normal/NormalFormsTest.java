@@ -85,7 +85,10 @@ class NormalFormsTest {
             Term rewritten = rule.apply(term);
             changed += rewritten.equals(term) ? 0 : 1;
             for (int trial = 0; trial < 4; trial++) {
-                Structure structure = Shadowed.structure(random);
+                Structure drawn = Shadowed.structure(random);
+                // variables must range over every count
+                Structure structure =
+                        drawn.toBuilder().integers(-2, drawn.n() + 2).build();
                 Map<Var, Value> values = Shadowed.values(structure, random);
                 if (!Evaluator.evaluate(rewritten, structure, values)
                         .equals(Evaluator.evaluate(term, structure, values))) {
@@ -154,6 +157,24 @@ class NormalFormsTest {
                         ? and(CountConditions.conjuncts(some.body()).stream()
                                 .map(it -> exists(some.variables(), it))
                                 .toList())
+                        : part);
+    }
+
+    /** Tests an index against a count that is known outside, and against one that depends on an inner variable. */
+    private static Term indexed(SplittableRandom random) {
+        Var index = Var.fresh("i", Sort.INT);
+        Term outer = and(eq(index, count(Q, apply(HO, P, Q))), formula(random));
+        Term inner = exists(R, and(eq(count(Q, apply(HO, R, Q)), index), apply(FLAG, R)));
+        return random.nextBoolean() ? exists(index, or(outer, inner)) : forAll(index, not(or(outer, inner)));
+    }
+
+    @Test
+    void instances_at_tested_indices_say_the_same_unless_they_replace_the_quantifier() {
+        assertExact(
+                NormalFormsTest::indexed,
+                Endpoints::instantiated,
+                part -> part instanceof Bind bind && bind.variables().get(0).sort() == Sort.INT
+                        ? (bind.is(Binder.EXISTS) ? Literal.FALSE : Literal.TRUE)
                         : part);
     }
 
