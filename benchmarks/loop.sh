@@ -3,7 +3,7 @@
 # Called by benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; EARSHOT names the launcher to measure, ./earshot by default.
 set -euo pipefail
 export LC_ALL=C
-rows='LastVoting OneThirdRule unchanged property invariant watch-property watch-invariant catalogue sequences simulate explore'
+rows='LastVoting OneThirdRule unchanged property invariant watch-property watch-invariant catalogue sequences simulate collections explore'
 [ $# -ge 1 ] || { echo "usage: benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; the rows are $rows" >&2; exit 3; }
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 this=${EARSHOT:-$root/earshot}
@@ -162,6 +162,13 @@ row() {
       tail -n 1 "$work/out" | cmp -s - "$work/other" || { echo 'the two releases simulate different runs' >&2; exit 1; }
       # shellcheck disable=SC2016 # Markdown
       pair '`simulate LastVoting --n 5 --loss 0.1 --runs 60000`, wall s' "$wall" "$other_wall"
+      ;;
+    collections)
+      [ "$2" -gt 1 ] || javac -g -cp "$root/specs/target/classes" -d "$work/collections" "$root"/benchmarks/collections/*.java
+      both simulate Gossip --classpath "$work/collections" --n 31 --loss 0.1 --runs 100 --seed 1 --threads 1
+      pair 'a set of processes at n = 31, 100 runs, CPU s' "$cpu" "$other_cpu"
+      both simulate Appending --classpath "$work/collections" --n 5 --runs 10 --seed 1 --threads 1
+      pair 'a list that grows to 1,000 entries, 10 runs, CPU s' "$cpu" "$other_cpu"
       ;;
     explore)
       both explore UniformVoting --n 9
