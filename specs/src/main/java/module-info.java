@@ -11,6 +11,8 @@ open module dev.earshot.specs {
     requires jdk.unsupported;
     requires static org.jspecify;
 
+    uses dev.earshot.specs.values.FieldLines;
+
     exports dev.earshot.specs;
     exports dev.earshot.specs.api;
     exports dev.earshot.specs.heardof;

@@ -50,4 +50,6 @@ open module dev.earshot.verifier {
 
     provides dev.earshot.verifier.Backend with
             dev.earshot.verifier.pipeline.Pipeline;
+    provides dev.earshot.specs.values.FieldLines with
+            dev.earshot.verifier.bytecode.classes.FieldUses;
 }

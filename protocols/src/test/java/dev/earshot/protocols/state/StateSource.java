@@ -19,7 +19,8 @@ final class StateSource {
         Set<Integer> s = new HashSet<>(), t = Set.of();
         Map<Integer, Integer> m = new TreeMap<>(), k = Map.of();
         Box box = new Box(List.of()); Item item = new Item(); List<Item> items = new ArrayList<>();
-        Guarded guarded;
+        Guarded guarded; TreeSet<Integer> sorted = new TreeSet<>();
+        enum Bit { ZERO, ONE } Set<Bit> bits = EnumSet.noneOf(Bit.class), shown = Set.of();
         record Held(List<Item> all) { Held { all = new ArrayList<>(all); } } Held held;
         Integer none; int x; boolean c, d;
         protected void init(Integer input) { x = input > 0 ? 1 : 0; START }
@@ -50,6 +51,7 @@ final class StateSource {
                             "guarded = new Guarded(a); a = guarded.content();",
                             "held = new Held(List.of(item)); items = held.all();",
                             "t = KEYS;",
+                            "shown = Collections.unmodifiableSet(bits);",
                             "k = TABLE;",
                             "items.add(item);",
                             "items.add(new Item());",
@@ -79,6 +81,8 @@ final class StateSource {
                             "Collections.singleton(x)",
                             "Collections.unmodifiableSet(s)",
                             "m.keySet()",
+                            "sorted.headSet(1)",
+                            "new TreeSet<>(sorted).headSet(1)",
                             "new HashMap<>(m).keySet()"),
             "TABLE",
                     List.of(
@@ -94,7 +98,7 @@ final class StateSource {
                             "a.add(0, 1 - x);",
                             "array[0] = x;",
                             "array[1] = 1 - x;",
-                            "s.add(x);",
+                            "s.add(x); sorted.add(x); bits.add(x == 0 ? Bit.ZERO : Bit.ONE);",
                             "m.put(x, 1);",
                             "item.value = x;",
                             "x = 1 - x;",

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -49,6 +50,10 @@ final class Internals extends ObjectOutputStream {
         List<Object> met = new ArrayList<>();
         visit(wrapper, part -> met.add(part) && met.size() == 1);
         Object first = met.size() > 1 ? met.get(1) : null;
+        if (first != null && first.getClass().getNestHost() == EnumSet.class) {
+            // the serial proxy of the one mutable collection that has one
+            return Views.references(wrapper).get(0);
+        }
         return first instanceof Collection<?> || first instanceof Map<?, ?> || first instanceof Object[] ? first : null;
     }
 

@@ -14,7 +14,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -175,8 +177,12 @@ public final class Ownership implements ProcessHost.Boundary {
             }
         }
         for (int i = 0; i < met.size(); i++) {
-            if (Container.isView(met.get(i))) {
-                refuseView(i, met, ends);
+            if (Views.isOne(met.get(i))) {
+                try {
+                    refuseView(i, met, ends);
+                } catch (ProtocolException e) {
+                    throw holds(fieldOf(i, ends), e.getMessage());
+                }
             }
         }
         return values;
@@ -189,9 +195,8 @@ public final class Ownership implements ProcessHost.Boundary {
      */
     private void refuseView(int view, List<Object> met, int[] ends) {
         for (int i = 0; i < met.size(); i++) {
-            if (!Container.isView(met.get(i)) && Views.shows(met.get(view), met.get(i))) {
-                throw holds(
-                        fieldOf(view, ends),
+            if (!Views.isOne(met.get(i)) && Views.shows(met.get(view), met.get(i))) {
+                throw Uncopyable.refusal(
                         "a view of field " + fields.get(fieldOf(i, ends)).getName()
                                 + ", which a stored state cannot keep; copy the view into a new collection");
             }
@@ -235,6 +240,11 @@ public final class Ownership implements ProcessHost.Boundary {
     }
 
     private ProtocolException holds(int field, @Nullable String what) {
-        return Uncopyable.refusal("field " + fields.get(field).getName() + " of " + type.getName() + " holds " + what);
+        StringJoiner lines = new StringJoiner(", ", " (stored at ", ")").setEmptyValue("");
+        ServiceLoader.load(FieldLines.class, FieldLines.class.getClassLoader())
+                .findFirst()
+                .ifPresent(it -> it.storing(type, fields.get(field)).forEach(lines::add));
+        return Uncopyable.refusal(
+                "field " + fields.get(field).getName() + " of " + type.getName() + lines + " holds " + what);
     }
 }

@@ -1,82 +1,79 @@
 package dev.earshot.specs.values;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.ConcurrentModificationException;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the object behind a view such as {@code subList} or {@code keySet}. It goes by identity, so an object with equal
- * content is never taken for it. The JDK does not tell what a view shows; where nothing else does, the candidate is
- * disturbed for a moment to see whether the view notices.
+ * Finds the object behind a view such as {@code subList} or {@code keySet}, by following the view's references. Contents
+ * play no part. For {@code votes.headMap(k).keySet()}, the references lead to the range, and from there to {@code votes}.
  */
-@SuppressWarnings("ReferenceEquality")
 final class Views {
-    private static final Class<?> RANGE_OF_ARRAY =
-            Arrays.asList(0, 1).subList(0, 1).getClass();
+    private static final Class<?> OVER_WHOLE_SET = new TreeSet<>().spliterator().getClass();
 
     private Views() {}
 
-    /** Whether the view shows the object, which is no view. If so, the view may be invalid afterwards. */
+    /** Whether it shows a part of another collection. A range of a {@code TreeSet} has the class of the set itself. */
+    static boolean isOne(Object value) {
+        return value instanceof TreeSet<?> set
+                ? set.spliterator().getClass() != OVER_WHOLE_SET
+                : Container.isView(value);
+    }
+
+    /** Whether the view shows the object, which is no view. A {@code TreeSet} and its ranges meet in a hidden map. */
     static boolean shows(Object view, Object other) {
-        if (refersTo(view, other)) {
-            return true;
-        }
-        if (other instanceof Map<?, ?> map) {
-            return isOfMap(view, map);
-        }
-        if (other instanceof Object[] array) {
-            return view.getClass() == RANGE_OF_ARRAY && isOfArray((List<?>) view, array);
-        }
-        return view instanceof List<?> range
-                && other instanceof List<?> list
-                && !Container.isWrapper(list)
-                && isOfList(range, list);
+        Set<Object> behind = Collections.newSetFromMap(new IdentityHashMap<>());
+        follow(view, behind);
+        return behind.contains(other)
+                || (other instanceof TreeSet<?> && references(other).stream().anyMatch(behind::contains));
     }
 
-    /** A range of a sorted map and a synchronised collection show what is behind them to serialisation. */
-    private static boolean refersTo(Object view, Object other) {
-        List<Object> parts = new ArrayList<>();
-        Internals.visit(view, part -> parts.add(part) && parts.size() == 1);
-        return parts.stream().anyMatch(part -> part == other);
+    private static void follow(Object object, Set<Object> met) {
+        boolean delegates = Container.isOne(object)
+                && (object instanceof TreeSet<?>
+                        || Container.isView(object)
+                        || Container.isWrapper(object)
+                        || Container.of(object).form() == Form.FIXED_SIZE_LIST);
+        if (met.add(object) && delegates) {
+            references(object).forEach(next -> follow(next, met));
+        }
     }
 
-    /** A map keeps its views. */
-    private static boolean isOfMap(Object view, Map<?, ?> map) {
-        return view == map.keySet()
-                || view == map.values()
-                || view == map.entrySet()
-                || (map instanceof NavigableMap<?, ?> sorted && view == sorted.descendingKeySet());
+    /** What an object of the JDK holds in those fields that are declared as collections, maps or arrays. */
+    static List<Object> references(Object object) {
+        List<Object> found = new ArrayList<>();
+        for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                Class<?> held = field.getType();
+                boolean mayBack =
+                        held.isArray() || Collection.class.isAssignableFrom(held) || Map.class.isAssignableFrom(held);
+                Object value = mayBack && !Modifier.isStatic(field.getModifiers()) ? read(field, object) : null;
+                if (value != null) {
+                    found.add(value);
+                }
+            }
+        }
+        return found;
     }
 
-    /** A range fails once its list has been changed in size. */
-    @SuppressWarnings({"unchecked", "ReturnValueIgnored"})
-    private static boolean isOfList(List<?> range, List<?> list) {
-        ((List<@Nullable Object>) list).add(null);
-        list.remove(list.size() - 1);
+    /** Plain reflection may not read the fields of {@code java.util}, and most views cannot be serialised. */
+    private static @Nullable Object read(Field field, Object owner) {
         try {
-            range.size();
-            return false;
-        } catch (ConcurrentModificationException e) {
-            return true;
+            Class<?> type = Class.forName("sun.misc.Unsafe");
+            Object unsafe = Ownership.read(type.getDeclaredField("theUnsafe"), null);
+            Object offset = type.getMethod("objectFieldOffset", Field.class).invoke(unsafe, field);
+            return type.getMethod("getObject", Object.class, long.class).invoke(unsafe, owner, offset);
+        } catch (ReflectiveOperationException e) {
+            throw Uncopyable.refusal(
+                    "a view, and this JVM does not tell what it shows; copy the view into a new collection");
         }
-    }
-
-    private static boolean isOfArray(List<?> range, @Nullable Object[] array) {
-        List<?> before = new ArrayList<>(range);
-        @Nullable Object[] held = array.clone();
-        Arrays.fill(array, null);
-        boolean notices = !before.equals(range);
-        // nothing can be disturbed among nulls alone, so such a range counts as one of the array
-        notices |= !range.isEmpty()
-                && held.length > 0
-                && Arrays.equals(held, array)
-                && Collections.frequency(range, null) == range.size();
-        System.arraycopy(held, 0, array, 0, held.length);
-        return notices;
     }
 }

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
@@ -62,6 +64,14 @@ class OwnershipTest {
         EMPTY_RANGE(p -> p.other = p.log.subList(1, 1), p -> {}),
         WRAPPED_RANGE(p -> p.other = Collections.unmodifiableList(p.log.subList(0, 1)), p -> {}),
         RANGE_OF_EQUAL(p -> p.other = new ArrayList<>(p.log).subList(0, 1), p -> p.log.clear()),
+        EMPTY_RANGE_OF_SET(p -> p.other = p.sorted.headSet(5), p -> {}),
+        DESCENDING(p -> p.other = p.sorted.descendingSet().descendingSet(), p -> {}),
+        RANGE_OF_EQUAL_SET(p -> p.other = new TreeSet<>(p.sorted).headSet(5), p -> p.sorted.add(1)),
+        KEYS_OF_RANGE(p -> p.other = p.ranks.headMap(5).keySet(), p -> {}),
+        SYNCHRONISED_VALUES(p -> p.other = Collections.synchronizedMap(p.votes).values(), p -> {}),
+        RANGE_OF_ARRAY(p -> p.other = Arrays.asList(p.boxes).subList(1, 1), p -> {}),
+        RANGE_OF_EQUAL_ARRAY(p -> p.other = Arrays.asList(p.boxes.clone()).subList(0, 1), p -> p.boxes[0] = 1),
+        WRAPPED_ENUMS(p -> p.shown = Collections.unmodifiableSet(p.colours), p -> p.colours.add(Colour.BLUE)),
         CYCLE(p -> p.link.next = p.link, p -> {}),
         SENTINEL(p -> p.link = Owner.NONE, p -> {}),
         COMPARATOR(p -> p.other = new TreeSet<>(Comparator.comparingInt((Integer it) -> p.log.indexOf(it))), p -> {}),
@@ -93,6 +103,11 @@ class OwnershipTest {
         Collection<Integer> other;
         Link link = new Link();
         Doubling doubling;
+        final TreeSet<Integer> sorted = new TreeSet<>();
+        final TreeMap<Integer, Integer> ranks = new TreeMap<>();
+        final Integer[] boxes = new Integer[2];
+        final Set<Colour> colours = EnumSet.noneOf(Colour.class);
+        Set<Colour> shown;
         int heard;
         boolean sendChanges;
         boolean outputChanges;
@@ -228,6 +243,7 @@ class OwnershipTest {
         assertThat(run(Script.ALIAS).now().at(Pid.of(0)).other).containsExactly(7, 0);
         assertThat(run(Script.ALIAS_CHANGED).now().at(Pid.of(0)).other).containsExactly(7, 0, 1);
         assertThat(run(Script.WRAPPER).now().at(Pid.of(0)).other).containsExactly(1);
+        assertThat(run(Script.WRAPPED_ENUMS).now().at(Pid.of(0)).shown).containsExactly(Colour.BLUE);
         assertThat(run(Script.ROWS).now().at(Pid.of(0)).rows[1]).containsExactly(1);
     }
 
@@ -236,6 +252,13 @@ class OwnershipTest {
         String view = ", which a stored state cannot keep; copy the view into a new collection";
 
         assertThat(run(Script.RANGE_OF_EQUAL).now().at(Pid.of(0)).other).containsExactly(7);
+        assertThat(run(Script.RANGE_OF_EQUAL_SET).now().at(Pid.of(0)).other).isEmpty();
+        assertThat(run(Script.RANGE_OF_EQUAL_ARRAY).now().at(Pid.of(0)).other).containsOnlyNulls();
+        refused(Script.EMPTY_RANGE_OF_SET, "field other of @ holds a view of field sorted" + view);
+        refused(Script.DESCENDING, "field other of @ holds a view of field sorted" + view);
+        refused(Script.KEYS_OF_RANGE, "field other of @ holds a view of field ranks" + view);
+        refused(Script.SYNCHRONISED_VALUES, "field other of @ holds a view of field votes" + view);
+        refused(Script.RANGE_OF_ARRAY, "field other of @ holds a view of field boxes" + view);
         refused(Script.EMPTY_RANGE, "field other of @ holds a view of field log" + view);
         refused(Script.WRAPPED_RANGE, "field other of @ holds a view of field log" + view);
     }

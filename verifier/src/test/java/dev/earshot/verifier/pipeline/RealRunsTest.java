@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Parameter;
@@ -15,6 +16,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyBenOr;
 import dev.earshot.specs.toy.ToyLastVoting;
@@ -25,6 +27,8 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +138,22 @@ class RealRunsTest {
 
         assertThat(found).isInstanceOfAny(AssertionError.class, ProtocolException.class);
         assertThat(found).hasMessageContaining(fault.symptom);
+    }
+
+    @Test
+    void an_engine_names_the_lines_that_store_into_a_refused_field() throws Exception {
+        List<String> source =
+                Files.readAllLines(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
+        String stores = IntStream.range(0, source.size())
+                .filter(i -> source.get(i).strip().startsWith("shown = "))
+                .mapToObj(i -> "RealRunsTest.java:" + (i + 1))
+                .collect(Collectors.joining(", "));
+        Lockstep<Twin> run = Lockstep.start(twin(Fault.RANGE_OF_FIELD), List.of(0, 0, 0, 0, 0));
+
+        assertThat(catchThrowable(() -> run.step(HeardOfSets.complete(5))))
+                .hasMessage(
+                        "field shown of " + Twin.class.getName() + " (stored at " + stores
+                                + ") holds a view of field own, which a stored state cannot keep; copy the view into a new collection");
     }
 
     @Test

@@ -1,17 +1,20 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.api.Internal;
-import java.lang.reflect.Constructor;
+import dev.earshot.specs.values.FieldLines;
 import java.lang.reflect.Field;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Finds a line for a field, whose declaration has none in a class file.
@@ -20,34 +23,48 @@ import org.objectweb.asm.tree.MethodNode;
  */
 @Internal
 @NullMarked
-public final class FieldUses {
-    private FieldUses() {}
-
+public final class FieldUses implements FieldLines {
     /** The first line of its source file that reads or writes the field: its declaration, if it has an initialiser. */
     public static Optional<Site> first(Field field) {
-        ClassFiles files = new ClassFiles();
-        List<Site> sites = new ArrayList<>();
-        for (Class<?> type : field.getDeclaringClass().getNestMembers()) {
-            Constructor<?>[] constructors = type.getDeclaredConstructors();
-            if (constructors.length > 0) {
-                ClassNode file = files.constructor(type, Type.getConstructorDescriptor(constructors[0]))
-                        .file();
-                for (MethodNode method : file.methods) {
-                    collect(field, new ClassFiles.Code(type, file, method), sites);
-                }
-            }
-        }
-        return sites.stream().min(Comparator.comparingInt(Site::line));
+        return sites(field.getDeclaringClass(), (it, code) -> uses(it, field, code))
+                .findFirst();
     }
 
-    private static void collect(Field field, ClassFiles.Code code, List<Site> sites) {
-        String owner = Type.getInternalName(field.getDeclaringClass());
-        Lines.sites(code, null).forEach((instruction, site) -> {
-            if (instruction instanceof FieldInsnNode use
-                    && use.name.equals(field.getName())
-                    && use.owner.equals(owner)) {
-                sites.add(site);
-            }
-        });
+    /** The assignments in methods. A field without any is filled in place, so then all its uses count. */
+    @Override
+    public List<String> storing(Class<?> process, Field field) {
+        boolean isDecision = field.getDeclaringClass() == DecidingProcess.class;
+        List<String> writes = lines(
+                process,
+                (it, code) -> isDecision
+                        ? it instanceof MethodInsnNode call && call.name.equals("decide")
+                        : it.getOpcode() == Opcodes.PUTFIELD
+                                && uses(it, field, code)
+                                && !code.method().name.equals("<init>"));
+        return writes.isEmpty() ? lines(process, (it, code) -> uses(it, field, code)) : writes;
+    }
+
+    private static List<String> lines(Class<?> process, BiPredicate<AbstractInsnNode, ClassFiles.Code> test) {
+        return Stream.<Class<?>>iterate(process, it -> !ClassFiles.isOfLibrary(it), Class::getSuperclass)
+                .flatMap(type -> sites(type, test))
+                .map(site -> site.place().toString())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean uses(AbstractInsnNode instruction, Field field, ClassFiles.Code code) {
+        return instruction instanceof FieldInsnNode use
+                && use.name.equals(field.getName())
+                && field.getDeclaringClass().isAssignableFrom(ClassFiles.load(use.owner, code.owner()));
+    }
+
+    private static Stream<Site> sites(Class<?> nested, BiPredicate<AbstractInsnNode, ClassFiles.Code> test) {
+        return Stream.of(nested.getNestMembers())
+                .flatMap(type -> new ClassFiles()
+                        .of(type).stream()
+                                .flatMap(file -> file.methods.stream().map(it -> new ClassFiles.Code(type, file, it))))
+                .flatMap(code -> Lines.sites(code, null).entrySet().stream().filter(it -> test.test(it.getKey(), code)))
+                .map(Map.Entry::getValue)
+                .sorted(Comparator.comparingInt(Site::line));
     }
 }
