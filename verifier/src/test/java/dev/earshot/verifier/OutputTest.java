@@ -87,6 +87,20 @@ class OutputTest {
         }
     }
 
+    /** Returns null in place of an option, in groups that no cross-check runs. */
+    static final class Absent extends Toy {
+        @Override
+        protected Optional<Integer> output() {
+            return n() > 400 ? null : Optional.empty();
+        }
+    }
+
+    @Test
+    void a_result_that_may_be_null_has_an_obligation() {
+        assertThat(Reader.create().read(Protocol.of(Absent::new)).orElseThrow().print())
+                .contains("the result is not null");
+    }
+
     /** Puts out a text, which no proof is about. */
     static final class Talking extends RoundProcess<Integer, String> {
         int x;

@@ -81,6 +81,9 @@ final class RoundList {
 
     /** Checks the method and the constructors that it calls; tells whether all was well. */
     private boolean check(ClassFiles.Code code, Site caller) {
+        if (!code.method().tryCatchBlocks.isEmpty()) {
+            chosen = code.start();
+        }
         Lines lines = new Lines(code);
         AbstractInsnNode[] instructions = code.method().instructions.toArray();
         int elements = 0;

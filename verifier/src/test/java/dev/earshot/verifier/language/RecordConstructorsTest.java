@@ -68,10 +68,11 @@ class RecordConstructorsTest {
     }
 
     static final class Negating extends Listening<Integer> {
-        Negated flag = new Negated(true);
+        Negated flag;
 
         @Override
         protected void init(Integer input) {
+            flag = new Negated(true);
             x = input;
         }
 

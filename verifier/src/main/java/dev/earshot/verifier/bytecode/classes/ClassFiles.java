@@ -232,6 +232,22 @@ public final class ClassFiles {
         }
     }
 
+    /** Runs the static initialiser, as the first use of the class does. */
+    public static void initialise(Class<?> type) {
+        try {
+            Class.forName(type.getName(), true, type.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError | AssertionError e) {
+            throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; mend its constants");
+        }
+    }
+
+    /** All methods of the classes that are nested together with this one, constructors and initialisers included. */
+    public Stream<Code> nest(Class<?> member) {
+        return Stream.of(member.getNestMembers())
+                .flatMap(type ->
+                        of(type).stream().flatMap(file -> file.methods.stream().map(it -> new Code(type, file, it))));
+    }
+
     /** Whether the class is part of the JDK, whose code is not read. */
     public static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();

@@ -52,17 +52,15 @@ public final class FieldUses implements FieldLines {
                 .toList();
     }
 
-    private static boolean uses(AbstractInsnNode instruction, Field field, ClassFiles.Code code) {
+    public static boolean uses(AbstractInsnNode instruction, Field field, ClassFiles.Code code) {
         return instruction instanceof FieldInsnNode use
                 && use.name.equals(field.getName())
                 && field.getDeclaringClass().isAssignableFrom(ClassFiles.load(use.owner, code.owner()));
     }
 
     private static Stream<Site> sites(Class<?> nested, BiPredicate<AbstractInsnNode, ClassFiles.Code> test) {
-        return Stream.of(nested.getNestMembers())
-                .flatMap(type -> new ClassFiles()
-                        .of(type).stream()
-                                .flatMap(file -> file.methods.stream().map(it -> new ClassFiles.Code(type, file, it))))
+        return new ClassFiles()
+                .nest(nested)
                 .flatMap(code -> Lines.sites(code, null).entrySet().stream().filter(it -> test.test(it.getKey(), code)))
                 .map(Map.Entry::getValue)
                 .sorted(Comparator.comparingInt(Site::line));

@@ -2,8 +2,10 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.ContentOrder;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -239,6 +241,13 @@ public final class Constants {
             }
             boolean primitive = type.erasure(i).isPrimitive() && datum instanceof Datum.Atom;
             components.add(primitive ? new Datum.Atom(((Datum.Atom) datum).term(), width(type.erasure(i))) : datum);
+        }
+        try {
+            if (machine.model != null && Inside.writes(machine.model.protocol, record.getClass())) {
+                type.makeExactly(type.parts(record), (held, given) -> ContentOrder.compare(held, given) != 0);
+            }
+        } catch (RecordClass.Rejected e) {
+            throw new Unreadable("a constant cannot be copied, since " + e.getMessage() + "; use a static method");
         }
         return new Datum.Product(record.getClass(), components);
     }

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Round;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.FieldUses;
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.purity.Assertions;
@@ -15,7 +16,6 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -98,21 +98,17 @@ final class Fields {
         return value;
     }
 
-    /** Whether the array is not public, and no other method of its nest both names it and writes to an array. */
+    /** Whether the array is not public, and other code of its nest that names it is no initialiser and writes no array. */
     private static boolean isOnlyRead(Step step, Field field) {
-        for (Class<?> member : field.getDeclaringClass().getNestMembers()) {
-            for (Method method : member.getDeclaredMethods()) {
-                ClassFiles.Code code = step.machine().files.code(method);
-                List<AbstractInsnNode> all = List.of(code.method().instructions.toArray());
-                if (!step.site().isIn(code)
-                        && all.stream()
-                                .anyMatch(each ->
-                                        each instanceof FieldInsnNode named && named.name.equals(field.getName()))
-                        && all.stream()
-                                .anyMatch(each ->
-                                        each.getOpcode() >= Opcodes.IASTORE && each.getOpcode() <= Opcodes.SASTORE)) {
-                    return false;
-                }
+        for (ClassFiles.Code code :
+                step.machine().files.nest(field.getDeclaringClass()).toList()) {
+            List<AbstractInsnNode> all = List.of(code.method().instructions.toArray());
+            boolean mayWrite = code.method().name.equals("<clinit>")
+                    ? code.owner() != field.getDeclaringClass()
+                    : all.stream()
+                            .anyMatch(it -> it.getOpcode() >= Opcodes.IASTORE && it.getOpcode() <= Opcodes.SASTORE);
+            if (mayWrite && !step.site().isIn(code) && all.stream().anyMatch(it -> FieldUses.uses(it, field, code))) {
+                return false;
             }
         }
         return !Modifier.isPublic(field.getModifiers());

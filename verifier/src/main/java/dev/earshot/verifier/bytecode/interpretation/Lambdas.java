@@ -68,6 +68,7 @@ public final class Lambdas {
                 }
             }
         }
+        interfaces.forEach(type -> ClassFiles.above(type).forEach(ClassFiles::initialise));
         return new Val.Lambda(
                 new Val.Handle(
                         handle.getTag(),

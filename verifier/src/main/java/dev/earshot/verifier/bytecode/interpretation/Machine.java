@@ -99,6 +99,7 @@ public final class Machine {
             throw new Unreadable("more than " + DEEPEST + " calls inside each other", code.method().name);
         }
         checkpoint.run();
+        ClassFiles.initialise(code.owner());
         outputClaimed |= target.kind == Target.Kind.CLAIM && isOutput(code);
         calls.enter(code, arguments);
         Val result;
@@ -152,6 +153,7 @@ public final class Machine {
         Val value;
         try {
             value = call(code, arguments, heap, Path.START, null);
+            target.require(value.isSet(), "the result is not null", Path.START, code.start(), true);
         } catch (Unreadable | IllegalArgumentException | ArithmeticException problem) {
             value = null;
         } catch (NeverReturns never) {

@@ -25,7 +25,6 @@ import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -132,6 +131,11 @@ final class Maps {
 
     private static Val change(Call call, Class<?> models, List<Val> arguments) {
         Store.requireMutable(call, call.argument(0));
+        if (call.name().matches("merge|compute|computeIfAbsent|putAll")
+                && !Store.keyed(call, call.argument(0)).origin().isSorted()) {
+            // a hash table may grow even for a key that it has, and a traversal then meets entries twice
+            Views.spoil(call, call.argument(0), null);
+        }
         return Models.call(call, models, call.name(), arguments);
     }
 
@@ -142,11 +146,10 @@ final class Maps {
         Streams.Boxing function = new Streams.Boxing(type, call.nonNull(last));
         List<Val> arguments = new ArrayList<>(call.arguments());
         arguments.set(last, new Val.Opaque(type, (Meaning) inner -> {
-            Call before = inner.apart();
+            Set<Val.Cell> roots = Store.roots(inner, call.argument(0)).keySet();
+            int before = Views.written(call).size();
             Val result = function.of(inner);
-            if (Store.roots(before, call.argument(0)).keySet().stream()
-                    .anyMatch(root -> !Objects.equals(
-                            before.heap().get(root), inner.heap().get(root)))) {
+            if (Views.written(call).stream().skip(before).anyMatch(roots::contains)) {
                 throw call.refusal("the function given to " + call.name() + " changes the map; use get and put");
             }
             return result;

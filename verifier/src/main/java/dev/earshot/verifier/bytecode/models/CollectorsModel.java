@@ -115,7 +115,7 @@ public final class CollectorsModel {
             return Stream.of(true)
                     .map(once -> Map.of(
                             false,
-                            downstream.apply(all.stream().filter(test.negate())),
+                            downstream.apply(all.stream().filter(each -> !test.test(each))),
                             true,
                             downstream.apply(all.stream().filter(test))))
                     .findFirst()

@@ -89,6 +89,7 @@ public final class Purity {
         open(method);
         while (!open.isEmpty()) {
             look(open.remove());
+            known.classes.forEach(this::meets);
             if (compares && open.isEmpty()) {
                 known.classes.forEach(this::compared);
             }
@@ -221,6 +222,7 @@ public final class Purity {
     private void look(ClassFiles.Code code, InvokeDynamicInsnNode call) {
         String bootstrap = call.bsm.getOwner();
         if (bootstrap.equals("java/lang/invoke/LambdaMetafactory")) {
+            References.defaults(call, code).forEach(this::runs);
             look(code, References.callOf((Handle) call.bsmArgs[1]));
         } else if (bootstrap.equals("java/lang/invoke/StringConcatFactory")) {
             for (Type part : Type.getArgumentTypes(call.desc)) {

@@ -2,15 +2,18 @@ package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.flow.Flow;
+import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -62,6 +65,15 @@ final class References {
             default -> Opcodes.INVOKEVIRTUAL;
         };
         return new MethodInsnNode(opcode, handle.getOwner(), handle.getName(), handle.getDesc());
+    }
+
+    /** The methods that a lambda inherits from an author's interfaces; whoever gets the lambda may call them. */
+    static Stream<Method> defaults(InvokeDynamicInsnNode lambda, ClassFiles.Code code) {
+        return Stream.concat(Stream.of(Type.getReturnType(lambda.desc)), Stream.of(lambda.bsmArgs))
+                .filter(it -> it instanceof Type type && type.getSort() == Type.OBJECT)
+                .flatMap(it -> Stream.of(ClassFiles.load(((Type) it).getInternalName(), code.owner())
+                        .getMethods()))
+                .filter(it -> it.isDefault() && !ClassFiles.isOfLibrary(it.getDeclaringClass()));
     }
 
     /** The instruction that follows in the code; null if there is none. */

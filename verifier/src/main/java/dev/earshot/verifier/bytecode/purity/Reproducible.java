@@ -364,6 +364,7 @@ public final class Reproducible {
         for (Type kept : Type.getArgumentTypes(instruction.desc)) {
             ConstantRules.requireUnchanging(kept, "a lambda");
         }
+        References.defaults(instruction, code).forEach(method -> runs(method, site));
         called(References.callOf((Handle) instruction.bsmArgs[1]), code, site);
     }
 
