@@ -158,7 +158,7 @@ final class Choices {
             keys.sort(Comparator.comparingLong(Choices::rank));
             return 1 <= k && k <= keys.size()
                     ? keys.get((int) k - 1)
-                    : world.random(operator.function().result(), int.class);
+                    : world.universe.random(operator.function().result(), int.class);
         }
         int best = -1;
         for (int i = 0; i < keys.size(); i++) {
@@ -170,7 +170,7 @@ final class Choices {
         }
 
         if (best < 0) {
-            return world.random(operator.function().result(), int.class);
+            return world.universe.random(operator.function().result(), int.class);
         }
         if (!isChoice(operator)) {
             return keys.get(best);

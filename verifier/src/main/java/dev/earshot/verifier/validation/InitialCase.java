@@ -113,7 +113,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
             inputs.add(input);
             system.initial()
                     .input()
-                    .ifPresent(layout -> JavaValues.write(layout, input, process, Tense.NOW, world, builder));
+                    .ifPresent(layout -> JavaValues.write(layout, input, process, Tense.NOW, world.universe, builder));
         }
         if (world.structure() == known) {
             return builder.build();
@@ -126,7 +126,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
         Structure.Builder builder = world.structure().toBuilder();
         system.initial().input().ifPresent(layout -> {
             for (int p = 0; p < world.n; p++) {
-                JavaValues.write(layout, inputs.get(p), p, Tense.NOW, world, builder);
+                JavaValues.write(layout, inputs.get(p), p, Tense.NOW, world.universe, builder);
             }
         });
         return builder;

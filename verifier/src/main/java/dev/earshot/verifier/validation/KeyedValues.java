@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -137,19 +138,19 @@ final class KeyedValues {
         return binding;
     }
 
-    static Object sample(Layout.Keyed layout, World world) {
-        int size = fixedLength(layout, world.n)
+    static Object sample(Layout.Keyed layout, Universe universe) {
+        int size = fixedLength(layout, universe.n())
                 .map(length -> indices(length).size())
-                .orElseGet(() -> world.random.nextInt(4));
+                .orElseGet(() -> universe.random.nextInt(4));
         Set<Object> keys = new HashSet<>();
         List<@Nullable Object> parts = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            Object key = layout.origin().isIndexed() ? i : world.sample(layout.key());
+            Object key = layout.origin().isIndexed() ? i : Objects.requireNonNull(universe.sample(layout.key()));
             if (keys.add(key)) {
                 if (!layout.origin().isIndexed()) {
                     parts.add(key);
                 }
-                layout.content().ifPresent(content -> parts.add(world.sample(content)));
+                layout.content().ifPresent(content -> parts.add(universe.sample(content)));
             }
         }
         return make(layout, parts);

@@ -96,7 +96,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     public int run(Collection<?> constants, long seed, int cases, BooleanSupplier cancelled) {
         return DeepStack.call(() -> {
             Aims aims = Aims.of(Root.of(read), constants).extreme();
-            World.Common common = World.Common.of(simplified, read.variables(), aims, List.of(Tense.NOW));
+            CaseSettings common = CaseSettings.of(simplified, read.variables(), aims, List.of(Tense.NOW));
             int made = 0;
             for (int i = 0; i < (cases + SHARE - 1L) / SHARE && !cancelled.getAsBoolean(); i++) {
                 int step = i;
@@ -109,7 +109,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
         });
     }
 
-    private boolean executes(World.Common common, long seed, int round) {
+    private boolean executes(CaseSettings common, long seed, int round) {
         try {
             World world = new World(common, new SplittableRandom(seed), OptionalInt.of(round), false, false);
             Protocol<P> instance = world.parameters.isEmpty()

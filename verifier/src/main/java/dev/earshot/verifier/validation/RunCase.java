@@ -35,7 +35,7 @@ public final class RunCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final List<RoundSystem> forms;
     private final Coverage none = Coverage.of(List.of());
-    private World.Common common;
+    private CaseSettings common;
 
     /**
      * How far a run was compared.
@@ -55,7 +55,7 @@ public final class RunCase<P extends RoundProcess<?, ?>> {
         RoundSystem rounds = Part.withoutClaims(read);
         this.protocol = protocol;
         this.forms = List.of(rounds);
-        this.common = World.Common.of(
+        this.common = CaseSettings.of(
                 rounds, read.variables(), Aims.of(Root.of(rounds), constants).withSmallIntegers(), List.of(Tense.NOW));
     }
 
@@ -100,7 +100,7 @@ public final class RunCase<P extends RoundProcess<?, ?>> {
 
     /** One execution. */
     private final class Run implements RoundCase.Hosts<P> {
-        private final World.Common tried;
+        private final CaseSettings tried;
         private final Schedule schedule;
         private final boolean isFollowed;
         private final SplittableRandom random;
@@ -110,7 +110,7 @@ public final class RunCase<P extends RoundProcess<?, ?>> {
         private int compared;
         private boolean hasEnded;
 
-        Run(World.Common tried, Schedule schedule, boolean isFollowed, long seed) {
+        Run(CaseSettings tried, Schedule schedule, boolean isFollowed, long seed) {
             this.tried = tried;
             this.schedule = schedule;
             this.isFollowed = isFollowed;

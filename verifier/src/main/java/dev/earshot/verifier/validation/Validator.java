@@ -203,8 +203,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         RoundSystem last = forms.get(forms.size() - 1).system();
         boolean hasNull = forms.size() > 1
                 && !(last.presence().isEmpty() && last.variables().equals(read.variables()));
-        World.Common repaired = common(last);
-        World.Common any = common(read);
+        CaseSettings repaired = common(last);
+        CaseSettings any = common(read);
         // the rounds divide the cases among them
         int step = round.isPresent() ? read.rounds().size() : 1;
         // a round with few cases gets a large group as one more
@@ -229,10 +229,10 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private World.Common common(RoundSystem drawn) {
+    private CaseSettings common(RoundSystem drawn) {
         // only claims look at the initial state, and at one after the round that the round has not made
         List<Tense> moments = scope == Scope.ROUND ? List.of(Tense.NOW) : List.of(Tense.values());
-        return World.Common.of(drawn, forms.get(0).system().variables(), aims, moments);
+        return CaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments);
     }
 
     /**
@@ -244,7 +244,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      */
     public void run(Structure structure, int round) {
         DeepStack.call(() -> {
-            World.Common common = common(forms.get(0).system());
+            CaseSettings common = common(forms.get(0).system());
             for (int i = 0; i <= VARIANTS; i++) {
                 long number = seed + given++;
                 double changed = i == 0 ? 0 : CHANGED;

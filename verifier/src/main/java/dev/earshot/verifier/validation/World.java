@@ -2,7 +2,6 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Limits;
@@ -13,45 +12,31 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Meter;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.formula.walk.Cost;
 import dev.earshot.verifier.transition.Arrival;
-import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** One case: how many processes, who coordinates, who hears whom, which states. What is not given is random. */
-final class World implements JavaValues.Filling {
-    private static final int TRIES = 300;
-    private static final int PLAIN_TRIES = 100;
+final class World {
     private static final int COORDINATORS = 16;
     private static final int WATCHED = 2;
     private static final double AFFORDED = 30_000;
-
-    /** Where no list or key of a state says more, variables range over one of these numbers of further integers. */
-    private static final List<Integer> WIDTHS = List.of(0, 40, 300, 2_000);
 
     final RandomGenerator random;
     final Meter meter;
@@ -66,14 +51,13 @@ final class World implements JavaValues.Filling {
     /** By moment, process and state variable. */
     final Map<Tense, Object[][]> states = new LinkedHashMap<>();
 
-    private final Common common;
+    private final CaseSettings common;
     private final Drawing drawing;
     private final Optional<Structure> given;
     private final Optional<Live> live;
     private final double changed;
     private final boolean isLookedAt;
-    private final int values;
-    private final Map<Sort.Values, List<Object>> elements = new HashMap<>();
+    final Universe universe;
     private final Map<Integer, Integer> coordinators = new HashMap<>(8 * COORDINATORS);
     private final int otherCoordinator;
     private HeardOfSets heardOf;
@@ -85,81 +69,6 @@ final class World implements JavaValues.Filling {
     private Structure structure;
 
     /**
-     * What all cases of an algorithm have in common.
-     *
-     * @param system the form whose states are drawn
-     * @param written its variables as they were read, with every flag for null, so that a structure serves both forms
-     * @param moments those of which states are drawn
-     * @param constrained by invariant about null, the places of the variables that it speaks of
-     * @param sorts those of the fields and the input
-     * @param choices a cache for {@link World#choicesIn}
-     * @param width over how many further integers variables range
-     */
-    record Common(
-            RoundSystem system,
-            List<StateVariable> written,
-            Aims aims,
-            List<Tense> moments,
-            List<List<Integer>> constrained,
-            List<Sort> sorts,
-            Map<Term, List<Function>> choices,
-            int width) {
-        static Common of(RoundSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
-            List<List<Integer>> constrained = new ArrayList<>();
-            for (GuidedClaim fact : system.presence()) {
-                Set<Function> mentioned = Rewriting.functions(fact.at().get(0).formula());
-                constrained.add(IntStream.range(0, system.variables().size())
-                        .filter(i -> !Collections.disjoint(
-                                mentioned, system.variables().get(i).functions()))
-                        .boxed()
-                        .toList());
-            }
-            List<Sort> sorts = Stream.concat(
-                            system.variables().stream().flatMap(it -> it.functions().stream()),
-                            system.initial().input().stream().flatMap(it -> it.functions().stream()))
-                    .flatMap(it -> Stream.concat(Stream.of(it.result()), it.parameters().stream()))
-                    .distinct()
-                    .toList();
-            return new Common(system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0);
-        }
-
-        /** Whether a state has functions of other things than one or two processes. */
-        boolean hasCollections() {
-            return system.functions().stream()
-                    .anyMatch(it -> it.parameters().size() > 2
-                            || !it.parameters().stream().allMatch(Sort.PID::equals));
-        }
-
-        /**
-         * Makes a comparison, and returns the settings with which it agrees. The relation quantifies over all integers
-         * and a case over some, so a difference counts only if more integers do not remove it. A step that appends 20
-         * elements to a list needs 20 more indices, for example.
-         *
-         * @param comparison tells whether it came to its end
-         * @throws AssertionError the first difference, unless a wider comparison finds none
-         */
-        Common wideEnough(Predicate<Common> comparison) {
-            try {
-                comparison.test(this);
-                return this;
-            } catch (AssertionError difference) {
-                for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + 1, WIDTHS.size())) {
-                    Common wider = new Common(system, written, aims, moments, constrained, sorts, choices, more);
-                    try {
-                        if (comparison.test(wider)) {
-                            return wider;
-                        }
-                    } catch (AssertionError again) {
-                        continue;
-                    }
-                    break;
-                }
-                throw difference;
-            }
-        }
-    }
-
-    /**
      * A step of a run.
      *
      * @param isFollowed whether inputs, heard-of sets, lies and coins are those of the schedule, and not drawn
@@ -169,7 +78,7 @@ final class World implements JavaValues.Filling {
     record Live(Schedule schedule, boolean isFollowed, int round, Optional<Object[][]> state) {}
 
     /** The case of a step of a run. */
-    World(Common common, RandomGenerator random, Meter meter, Live step) {
+    World(CaseSettings common, RandomGenerator random, Meter meter, Live step) {
         this.common = common;
         this.system = common.system();
         this.random = random;
@@ -180,7 +89,7 @@ final class World implements JavaValues.Filling {
         this.isLookedAt = false;
         this.drawing = new Drawing(common.aims(), random);
         this.n = step.schedule().n();
-        this.values = 1 + random.nextInt(4);
+        this.universe = new Universe(this, drawing, this.given, common.width());
         this.index = system.places().place(Math.max(0, step.round()));
         this.phase = system.places().phase(Math.max(0, step.round()));
         this.parameters.putAll(step.schedule().parameters());
@@ -194,27 +103,17 @@ final class World implements JavaValues.Filling {
             states.put(Tense.NOW, state);
             for (Object[] fields : state) {
                 for (int i = 0; i < fields.length; i++) {
-                    gather(common.written().get(i).layout(), fields[i]);
+                    universe.gather(common.written().get(i).layout(), fields[i]);
                 }
             }
         });
         Optional<Arrival> arrival = system.rounds().get(index).arrival();
-        heardOf.altered().forEach(lie -> gather(arrival.orElseThrow().layout(), lie.message()));
+        heardOf.altered().forEach(lie -> universe.gather(arrival.orElseThrow().layout(), lie.message()));
         if (step.isFollowed() && step.state().isEmpty()) {
             system.initial()
                     .input()
-                    .ifPresent(layout -> step.schedule().inputs().forEach(it -> gather(layout, it)));
+                    .ifPresent(layout -> step.schedule().inputs().forEach(it -> universe.gather(layout, it)));
         }
-    }
-
-    /** Makes the values in the object elements of their sorts, in place of drawn ones. */
-    private void gather(Layout layout, Object object) {
-        Leaves.visit(layout, object, n, (sort, leaf) -> {
-            if (sort instanceof Sort.Values ordered) {
-                elements.putIfAbsent(ordered, List.of(leaf));
-            }
-        });
-        admitted(layout, object);
     }
 
     private Optional<Live> followed() {
@@ -258,7 +157,7 @@ final class World implements JavaValues.Filling {
      * @param large whether the group is large
      * @param isLookedAt whether it is taken down how conditions turn out
      */
-    World(Common common, RandomGenerator random, OptionalInt round, boolean large, boolean isLookedAt) {
+    World(CaseSettings common, RandomGenerator random, OptionalInt round, boolean large, boolean isLookedAt) {
         this(
                 common,
                 random,
@@ -274,12 +173,12 @@ final class World implements JavaValues.Filling {
      *
      * @param changed how much of the state is random all the same, from 0 to 1
      */
-    World(Common common, RandomGenerator random, Structure given, int index, double changed) {
+    World(CaseSettings common, RandomGenerator random, Structure given, int index, double changed) {
         this(common, random, false, Optional.of(given), index, changed, true);
     }
 
     private World(
-            Common common,
+            CaseSettings common,
             RandomGenerator random,
             boolean large,
             Optional<Structure> given,
@@ -297,7 +196,7 @@ final class World implements JavaValues.Filling {
         this.index = index;
         this.drawing = new Drawing(common.aims(), random);
         this.n = given.map(Structure::n).orElseGet(() -> drawing.n(large, large && common.hasCollections()));
-        this.values = 1 + random.nextInt(4);
+        this.universe = new Universe(this, drawing, this.given, common.width());
         this.phase = index < system.places().opening()
                 ? 0
                 : given(Vocabulary.PHASE)
@@ -314,13 +213,13 @@ final class World implements JavaValues.Filling {
                 : IntStream.range(0, n).toArray();
         this.otherCoordinator = random.nextInt(n);
         this.heardOf = known(Vocabulary.HEARD) ? givenHearing() : hearing();
-        this.alive = known(Vocabulary.ALIVE) ? givenSet(Vocabulary.ALIVE) : subset(random.nextDouble());
+        this.alive = known(Vocabulary.ALIVE) ? givenSet(Vocabulary.ALIVE) : universe.subset(random.nextDouble());
         for (Tense moment : common.moments()) {
             states.put(moment, states(moment));
         }
         coordinate();
         if (given.isEmpty()) {
-            repair();
+            states.values().stream().flatMap(Arrays::stream).forEach(new NullRepair(common, universe)::repair);
         }
     }
 
@@ -373,43 +272,24 @@ final class World implements JavaValues.Filling {
     /** The object that the process has at the moment: given, or random. */
     Object sample(Layout layout, int process, Tense moment) {
         if (given.isEmpty()) {
-            return sample(layout);
+            return universe.sample(layout);
         }
         return given(layout, List.of(new Value.Process(process)), moment);
     }
 
     private Object given(Layout layout, List<Value> at, Tense moment) {
-        JavaValues.Values known = (function, arguments) ->
-                given.get().valueOf(function, arguments).orElseGet(() -> random(function.result(), byte.class));
-        return admitted(
+        JavaValues.Values known = (function, arguments) -> given.get()
+                .valueOf(function, arguments)
+                .orElseGet(() -> universe.random(function.result(), byte.class));
+        return universe.admitted(
                 layout,
-                new JavaValues.Reading(this::object, JavaValues::record, n, KeyedValues.domains(given.get(), null))
+                new JavaValues.Reading(universe::object, JavaValues::record, n, KeyedValues.domains(given.get(), null))
                         .read(layout, known, at, moment));
     }
 
     /** Reads what is compared with the results of the code. */
     JavaValues.Reading images(Structure keys, Object result) {
-        return new JavaValues.Reading(this::object, JavaValues.IMAGES, n, KeyedValues.domains(keys, result));
-    }
-
-    /**
-     * The object, whose values become elements of their sorts: the constructor of a record may have made new ones.
-     *
-     * @throws JavaValues.Rejected if it holds what no structure of this case can
-     */
-    private Object admitted(Layout layout, Object object) {
-        Leaves.visit(layout, object, n, (sort, leaf) -> {
-            if (sort instanceof Sort.Values ordered && !elements(ordered).contains(leaf)) {
-                if (leaf.getClass() != elements(ordered).get(0).getClass()) {
-                    throw new JavaValues.Rejected(new IllegalArgumentException("no value of " + sort + ": " + leaf));
-                }
-                TreeSet<Object> more = new TreeSet<>(elements(ordered));
-                more.add(leaf);
-                elements.put(ordered, List.copyOf(more));
-                structure = null;
-            }
-        });
-        return object;
+        return new JavaValues.Reading(universe::object, JavaValues.IMAGES, n, KeyedValues.domains(keys, result));
     }
 
     private void coordinate() {
@@ -437,38 +317,13 @@ final class World implements JavaValues.Filling {
 
     private HeardOfSets hearing() {
         double density = random.nextInt(4) == 0 ? 1 : random.nextDouble();
-        PidSet same = subset(density);
+        PidSet same = universe.subset(density);
         boolean uniform = random.nextInt(4) == 0;
         List<PidSet> sets = new ArrayList<>();
         for (int p = 0; p < n; p++) {
-            sets.add(uniform ? same : subset(density));
+            sets.add(uniform ? same : universe.subset(density));
         }
         return HeardOfSets.of(sets);
-    }
-
-    private PidSet subset(double density) {
-        PidSet set = PidSet.empty();
-        for (int p = 0; p < n; p++) {
-            if (random.nextDouble() < density) {
-                set = set.with(Pid.of(p));
-            }
-        }
-        return set;
-    }
-
-    @Override
-    public int n() {
-        return n;
-    }
-
-    @Override
-    public int width() {
-        return common.width();
-    }
-
-    @Override
-    public boolean coin() {
-        return random.nextBoolean();
     }
 
     HeardOfSets heardOf() {
@@ -506,168 +361,17 @@ final class World implements JavaValues.Filling {
         return n <= Drawing.LARGEST_SMALL_N || Cost.of(term, n) <= AFFORDED;
     }
 
-    /** A random value of the sort, of a field of the type. */
-    @Override
-    public Value random(Sort sort, Class<?> type) {
-        if (sort == Sort.BOOL) {
-            return new Value.Truth(random.nextBoolean());
-        }
-        if (sort == Sort.INT) {
-            return new Value.Int(drawing.integer(type, random.nextBoolean() ? phase : round()));
-        }
-        if (sort == Sort.PID) {
-            return new Value.Process(random.nextInt(n));
-        }
-        if (sort instanceof Sort.Enumeration enumeration) {
-            return new Value.Constant(
-                    enumeration, random.nextInt(enumeration.constants().size()));
-        }
-        Sort.Values ordered = (Sort.Values) sort;
-        return new Value.Element(ordered, random.nextInt(elements(ordered).size()));
-    }
-
-    /** The objects of the sort, in increasing order. */
-    private List<Object> elements(Sort.Values sort) {
-        List<Object> known = elements.get(sort);
-        if (known == null) {
-            boolean sized = given.isPresent() && given.get().sorts().contains(sort);
-            known = drawing.values(sort.name(), sized ? given.get().size(sort) : values);
-            elements.put(sort, known);
-        }
-        return known;
-    }
-
-    /** The object that the element stands for, each time another one where there are several equal ones. */
-    Object object(Value.Element element) {
-        return Drawing.copy(elements(element.sort()).get(element.rank()));
-    }
-
-    /** The value that stands for the object. */
-    @Override
-    public Value value(Object object, Sort sort) {
-        return sort instanceof Sort.Values ordered
-                ? new Value.Element(ordered, elements(ordered).indexOf(object))
-                : JavaValues.value(object, sort);
-    }
-
-    /** A random object that the layout can hold. */
-    Object sample(Layout layout) {
-        if (layout instanceof Layout.Plain plain) {
-            return JavaValues.object(random(plain.function().result(), plain.type()), plain.type(), this::object);
-        }
-        if (layout instanceof Layout.Maybe maybe) {
-            Object content = random.nextInt(3) == 0 ? null : sample(maybe.content());
-            return maybe.optional() ? Optional.ofNullable(content) : content;
-        }
-        if (layout instanceof Layout.Product product) {
-            return sample(product);
-        }
-        if (layout instanceof Layout.Choice choice) {
-            return sample(
-                    choice.cases().get(random.nextInt(choice.cases().size())).layout());
-        }
-        if (layout instanceof Layout.Keyed keyed) {
-            return KeyedValues.sample(keyed, this);
-        }
-        if (layout instanceof Layout.Table table) {
-            Object usual = sample(table.content());
-            double others = random.nextDouble();
-            return PidMap.of(n, e -> random.nextDouble() < others ? sample(table.content()) : usual);
-        }
-        int kind = random.nextInt(8);
-        return subset(kind == 0 ? 0 : kind == 1 ? 1 : random.nextDouble());
-    }
-
-    private Object sample(Layout.Product product) {
-        for (int tries = 0; ; tries++) {
-            List<Object> parts = new ArrayList<>();
-            product.components().forEach(component -> parts.add(sample(component)));
-            try {
-                return admitted(product, JavaValues.record(product.type(), parts));
-            } catch (JavaValues.Rejected e) {
-                drawing.plain(tries > PLAIN_TRIES);
-                if (tries == TRIES) {
-                    throw e;
-                }
-            } finally {
-                drawing.plain(false);
-            }
-        }
-    }
-
-    /** Makes the invariants about null hold: where one does not, the references of the process are set. */
-    private void repair() {
-        for (Object[][] state : states.values()) {
-            for (Object[] fields : state) {
-                if (!holdInvariants(fields)) {
-                    setReferences(fields);
-                }
-            }
-        }
-    }
-
-    /** A record whose constructor does not accept that stays as it is, if the invariants allow it. */
-    private void setReferences(Object[] fields) {
-        JavaValues.Rejected rejected = null;
-        for (int i = 0; i < fields.length; i++) {
-            try {
-                fields[i] = withoutNull(system.variables().get(i).layout(), fields[i]);
-            } catch (JavaValues.Rejected e) {
-                rejected = e;
-            }
-        }
-        if (rejected != null && !holdInvariants(fields)) {
-            throw rejected;
-        }
-    }
-
-    /** The object with a random value for each null, also inside options and records. */
-    private Object withoutNull(Layout layout, Object object) {
-        if (layout instanceof Layout.Maybe maybe) {
-            return maybe.optional()
-                    ? ((Optional<?>) object).map(content -> withoutNull(maybe.content(), content))
-                    : withoutNull(maybe.content(), object == null ? sample(maybe.content()) : object);
-        }
-        if (layout instanceof Layout.Product product) {
-            List<Object> parts = new ArrayList<>();
-            for (int i = 0; i < product.components().size(); i++) {
-                parts.add(withoutNull(product.components().get(i), Image.component(object, i)));
-            }
-            return admitted(product, JavaValues.record(product.type(), parts));
-        }
-        if (layout instanceof Layout.Choice choice) {
-            for (Layout.Case each : choice.cases()) {
-                if (each.type().isInstance(object)) {
-                    return withoutNull(each.layout(), object);
-                }
-            }
-        }
-        return object;
-    }
-
-    /** Whether the invariants, each of which speaks of one process, hold of a process with these fields. */
-    private boolean holdInvariants(Object[] fields) {
-        for (int fact = 0; fact < system.presence().size(); fact++) {
-            Structure.Builder alone = Structure.of(1);
-            for (int i : common.constrained().get(fact)) {
-                Layout layout = system.variables().get(i).layout();
-                if (!(layout instanceof Layout.Members)) {
-                    JavaValues.write(layout, fields[i], 0, Tense.NOW, this, alone);
-                }
-            }
-            if (!Evaluator.holds(system.presence().get(fact).at().get(0).formula(), alone.build())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** What the case says: parameters, phase, coordinators, heard-of sets, states. */
     Structure structure() {
         if (structure == null) {
             structure = builder().build();
         }
         return structure;
+    }
+
+    /** A sort has gained an element. */
+    void forgetStructure() {
+        structure = null;
     }
 
     /** The structure with this initial state, by process and field. */
@@ -690,12 +394,12 @@ final class World implements JavaValues.Filling {
     void alter() {
         system.rounds().get(index).arrival().ifPresent(arrival -> {
             double share = random.nextInt(4) == 0 ? 0 : random.nextDouble();
-            Object message = sample(arrival.layout());
+            Object message = universe.sample(arrival.layout());
             List<HeardOfSets.Altered> messages = new ArrayList<>();
             for (int p = 0; p < n; p++) {
                 PidSet safe = known(Vocabulary.SAFELY_HEARD)
                         ? givenSet(Vocabulary.SAFELY_HEARD, new Value.Process(p))
-                        : subset(1 - share);
+                        : universe.subset(1 - share);
                 for (Pid q : heardOf.of(Pid.of(p)).minus(safe)) {
                     messages.add(new HeardOfSets.Altered(Pid.of(p), q, message));
                 }
@@ -720,13 +424,13 @@ final class World implements JavaValues.Filling {
         if (altered < 0) {
             altered = random.nextInt(4) == 0 ? 0 : random.nextDouble();
         }
-        return random.nextDouble() < altered ? sample(layout) : sent;
+        return random.nextDouble() < altered ? universe.sample(layout) : sent;
     }
 
     private Structure.Builder builder() {
         Structure.Builder builder = Structure.of(n).metered(meter).integers(-common.width(), n + common.width());
         for (Sort sort : common.sorts()) {
-            size(sort, builder);
+            universe.size(sort, builder);
         }
         system.parameters()
                 .forEach(parameter ->
@@ -758,7 +462,7 @@ final class World implements JavaValues.Filling {
 
     /** Who hears what; of large groups only what is compared. */
     private void write(Layout messages, Structure.Builder builder) {
-        messages.functions().forEach(function -> size(function, builder));
+        messages.functions().forEach(function -> universe.size(function, builder));
         for (int p = 0; p < n; p++) {
             PidSet safe = heardOf.safelyHeard(Pid.of(p));
             for (int q = 0; q < n; q++) {
@@ -769,7 +473,7 @@ final class World implements JavaValues.Filling {
         for (int p : arrived.length == 0 ? new int[0] : watched) {
             for (int q = 0; q < n; q++) {
                 List<Value> at = List.of(new Value.Process(p), new Value.Process(q));
-                JavaValues.write(messages, arrived[p][q], at, Tense.NOW, this, builder);
+                JavaValues.write(messages, arrived[p][q], at, Tense.NOW, universe, builder);
             }
         }
     }
@@ -777,19 +481,8 @@ final class World implements JavaValues.Filling {
     private void write(Tense moment, Object[][] state, Structure.Builder builder) {
         for (int p = 0; p < n; p++) {
             for (int i = 0; i < state[p].length; i++) {
-                JavaValues.write(common.written().get(i).layout(), state[p][i], p, moment, this, builder);
+                JavaValues.write(common.written().get(i).layout(), state[p][i], p, moment, universe, builder);
             }
-        }
-    }
-
-    private void size(Function function, Structure.Builder builder) {
-        size(function.result(), builder);
-        function.parameters().forEach(sort -> size(sort, builder));
-    }
-
-    private void size(Sort sort, Structure.Builder builder) {
-        if (sort instanceof Sort.Values ordered) {
-            builder.values(ordered, elements(ordered).size());
         }
     }
 
