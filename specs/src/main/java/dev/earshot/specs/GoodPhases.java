@@ -45,6 +45,7 @@ public final class GoodPhases<P> {
     private final Consumer<String> reserve;
     private Claim.OfState<P> start;
     private boolean hasGoal;
+    private boolean isReplaced;
     /** Whether a sequence has it from its second part. */
     boolean isOfPart;
 
@@ -94,10 +95,11 @@ public final class GoodPhases<P> {
                     + ProtocolException.place(Spec.caller())
                     + "; state your own with Sequence.termination or spec.termination");
         }
-        boolean isKnown = links.stream().anyMatch(link -> link.reached().equals(name))
-                || start != null && start.name().equals(name);
-        Link<P> link = new Link<>(
-                pending, isKnown ? name + " (round " + (links.size() + 1) + ")" : name, claim, Spec.caller());
+        if (isReplaced) {
+            throw new ProtocolException("termination \"" + this.name + "\" is extended at "
+                    + ProtocolException.place(Spec.caller()) + ", after afterGoodRound; state all its rounds first");
+        }
+        Link<P> link = new Link<>(pending, numberedIfKnown(name, links.size() + 1), claim, Spec.caller());
         reserve.accept(nameOf(link));
         links.add(link);
         hasGoal = true;
@@ -110,9 +112,37 @@ public final class GoodPhases<P> {
      * when(first).then().when(second).then("all have decided", goal)}.
      */
     public GoodPhases<P> then() {
-        then("round " + (links.size() + 1) + " is over", g -> true);
+        then(bare(links.size() + 1), g -> true);
         hasGoal = false;
         return this;
+    }
+
+    private String numberedIfKnown(String name, int round) {
+        boolean isKnown = links.stream().anyMatch(link -> link.reached().equals(name))
+                || start != null && start.name().equals(name);
+        return isKnown ? name + " (round " + round + ")" : name;
+    }
+
+    private static String bare(int round) {
+        return "round " + round + " is over";
+    }
+
+    /** Whether the round, counted from 1, has no claim. */
+    boolean isBare(int round) {
+        return 1 <= round
+                && round < links().size()
+                && links.get(round - 1).reached().equals(bare(round));
+    }
+
+    /** A copy with a claim for that round; another specification may share this object. */
+    GoodPhases<P> with(int round, String reached, StateClaim<P> claim, StackTraceElement stated) {
+        GoodPhases<P> copy = new GoodPhases<>(name, where, start(), links());
+        copy.links.set(
+                round - 1,
+                new Link<>(links.get(round - 1).conditions(), numberedIfKnown(reached, round), claim, stated));
+        copy.isOfPart = isOfPart;
+        isReplaced = true;
+        return copy;
     }
 
     /** The name used in reports. */

@@ -220,6 +220,32 @@ public final class Spec<P> {
     }
 
     /**
+     * States what holds after a good round that an earlier termination ends with a bare {@code then()}. The verifier
+     * prints what it infers for such a round in this form.
+     *
+     * <pre>{@code
+     * spec.termination("all decide").when(first).then().when(second).then("all have decided", goal);
+     * spec.afterGoodRound("all decide", 1, "all are ready", g -> g.forAll(p -> p.ready));
+     * }</pre>
+     *
+     * @param round counted from 1
+     * @throws ProtocolException if there is no such termination or round, or the round has a claim already
+     * @since 0.6.0
+     */
+    public void afterGoodRound(String termination, int round, String name, StateClaim<P> claim) {
+        StackTraceElement where = caller();
+        GoodPhases<P> stated = terminations.stream()
+                .filter(it -> it.name().equals(termination) && it.isBare(round))
+                .findFirst()
+                .orElseThrow(() -> new ProtocolException("afterGoodRound at " + ProtocolException.place(where)
+                        + ": no termination \"" + termination + "\" so far ends its round " + round
+                        + " with a bare then(); state the termination first, and count its rounds from 1"));
+        GoodPhases<P> filled = stated.with(round, name, claim, where);
+        unique(filled.nameOf(filled.links().get(round - 1)));
+        terminations.set(terminations.indexOf(stated), filled);
+    }
+
+    /**
      * Copies the constraints, assumptions, claims and terminations of another specification whose names pass the
      * filter, with their guidance. Each keeps the line where it was stated first.
      *

@@ -49,10 +49,10 @@ public final class GroupSolver implements AutoCloseable {
      * @param conflict else some of them that contradict each other, or all if the search was given up
      * @hidden
      */
-    public record Answer(Optional<Supplier<Structure>> structure, Set<Term> conflict, long effort) {}
+    public record Answer(Optional<Supplier<Structure>> structure, Set<Term> conflict, long effort, boolean isGivenUp) {}
 
     /** Formulas that are no longer asked for slow the solver down, so it starts afresh after so many. */
-    private static final int MOST_IDLE = 80;
+    private static final int MOST_IDLE = 160;
 
     private final Z3 z3;
     private final long units;
@@ -101,7 +101,7 @@ public final class GroupSolver implements AutoCloseable {
 
     private Answer givenUp(List<Term> formulas, long effort) {
         close();
-        return new Answer(Optional.empty(), Set.copyOf(formulas), effort);
+        return new Answer(Optional.empty(), Set.copyOf(formulas), effort, true);
     }
 
     @Override
@@ -148,7 +148,7 @@ public final class GroupSolver implements AutoCloseable {
             spent += effort;
             return switch (check.verdict()) {
                 case UNKNOWN -> givenUp(formulas, effort);
-                case SATISFIABLE -> new Answer(Optional.of(this::structure), Set.of(), effort);
+                case SATISFIABLE -> new Answer(Optional.of(this::structure), Set.of(), effort, false);
                 case UNSATISFIABLE -> {
                     Set<BoolExpr> core = new HashSet<>(Arrays.asList(solver.getUnsatCore()));
                     yield new Answer(
@@ -156,7 +156,8 @@ public final class GroupSolver implements AutoCloseable {
                             formulas.stream()
                                     .filter(it -> core.contains(switches.get(it)))
                                     .collect(Collectors.toSet()),
-                            effort);
+                            effort,
+                            false);
                 }
             };
         }

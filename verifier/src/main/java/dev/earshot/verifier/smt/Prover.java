@@ -289,7 +289,7 @@ public final class Prover {
     }
 
     GroupSolver among(int n, Sequent vocabulary) {
-        return new GroupSolver(z3, n, vocabulary, settings.finite().perCheck() / BRIEF);
+        return new GroupSolver(z3, n, vocabulary, settings.finite().perCheck() / (3 * BRIEF));
     }
 
     private static List<String> labels(Sequent sequent) {

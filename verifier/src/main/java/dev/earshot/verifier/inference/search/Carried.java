@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
@@ -16,8 +17,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The integers and booleans that only carry inputs around. They are values, as those of a type variable are, and are
@@ -59,6 +62,35 @@ final class Carried {
                 .map(Term.class::cast)
                 .filter(it -> it.sort() == Sort.INT)
                 .toList();
+    }
+
+    /**
+     * That the carried integers among these functions have one of a few values. They are only compared, so a step that
+     * fails nearly always fails with these, and a solver exhausts them much sooner.
+     *
+     * @param above how many values there are beyond the largest sentinel
+     */
+    Term few(Set<Function> functions, int above) {
+        LongSummaryStatistics marks = Stream.concat(Stream.of(Terms.integer(0)), sentinels().stream())
+                .mapToLong(it -> ((Literal) it).value())
+                .summaryStatistics();
+        List<Term> bounds = new ArrayList<>();
+        for (Function each : marks.getMin() < -1 || marks.getMax() > 1 ? Set.<Function>of() : functions) {
+            if (contains(each)
+                    && each.result() == Sort.INT
+                    && each.parameters().stream().allMatch(Sort.PID::equals)) {
+                List<Var> at = each.parameters().stream()
+                        .map(sort -> Var.fresh("p", sort))
+                        .toList();
+                Term value = Terms.apply(each, List.<Term>copyOf(at));
+                bounds.add(Terms.forAll(
+                        at,
+                        Terms.and(
+                                Terms.le(Terms.integer(marks.getMin() - 1), value),
+                                Terms.le(value, Terms.integer(marks.getMax() + above)))));
+            }
+        }
+        return Terms.and(bounds);
     }
 
     private void notice(Term term) {

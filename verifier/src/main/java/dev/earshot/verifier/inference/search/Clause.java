@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,40 @@ final class Clause {
         return quorum == null || (other.quorum != null && quorum.implies(other.quorum));
     }
 
+    /** The disjuncts as texts, once as they are and once with p and q exchanged. */
+    record Shape(
+            Set<String> disjuncts,
+            Set<String> mirrored,
+            @Nullable Quorum quorum) {
+        /** Unlike that of clauses, this test looks into guards and compares thresholds. */
+        boolean subsumes(Shape other, Grammar grammar) {
+            if (quorum == null) {
+                return other.disjuncts.containsAll(disjuncts) || other.disjuncts.containsAll(mirrored);
+            }
+            return other.quorum != null
+                    && quorum.either == other.quorum.either
+                    && quorum.second == other.quorum.second
+                    && (quorum.first == other.quorum.first || other.quorum.isSimple())
+                    && other.disjuncts.containsAll(disjuncts)
+                    && grammar.isAsHigh(quorum.threshold, other.quorum.threshold);
+        }
+    }
+
+    Shape shape(Grammar grammar) {
+        List<Term> disjuncts = Arrays.stream(literals)
+                .boxed()
+                .flatMap(it -> grammar.literals.get(it).term().operands(Operator.OR).stream())
+                .toList();
+        return new Shape(
+                disjuncts.stream().map(it -> key(it, Grammar.P)).collect(Collectors.toSet()),
+                disjuncts.stream().map(it -> key(it, Grammar.Q)).collect(Collectors.toSet()),
+                quorum);
+    }
+
+    boolean counts() {
+        return quorum != null;
+    }
+
     /** Short clauses are more often true, inductive and readable. */
     double cost(Grammar grammar) {
         double cost = 2;
@@ -152,7 +187,7 @@ final class Clause {
         return Collections.min(List.of(key(term, Grammar.P), key(term, Grammar.Q)));
     }
 
-    private static String key(Term term, Var first) {
+    static String key(Term term, Var first) {
         if (term instanceof Bind bind) {
             return bind.binder() + key(bind.body(), first);
         }

@@ -34,6 +34,12 @@ import org.jspecify.annotations.Nullable;
 
 /** States of executed runs: every invariant holds of them. */
 final class Examples {
+    /** After so many batches, few false clauses are left for a search among all clauses. */
+    static final int FOR_SEARCHING = 3;
+
+    /** The first batch is so many times smaller. It only thins out candidates that the solver checks anyway. */
+    private static final int FIRST_BATCH = 4;
+
     private static final int VALUES = 3;
     /** The rounds that a batch executes in the first group; the others get a quarter each. */
     private static final int BATCH = 2_000;
@@ -86,6 +92,12 @@ final class Examples {
         }
     }
 
+    void extendTo(int least) {
+        while (batches < least) {
+            extend();
+        }
+    }
+
     int states() {
         return states;
     }
@@ -119,7 +131,7 @@ final class Examples {
 
         boolean findsMore() {
             int known = fingerprints.size();
-            left = rounds;
+            left = size();
             for (Runnable kind : List.<Runnable>of(this::uniform, this::guided)) {
                 try {
                     kind.run();
@@ -131,12 +143,16 @@ final class Examples {
             return fingerprints.size() > known;
         }
 
+        private int size() {
+            return batches == 1 ? Math.max(1, rounds / FIRST_BATCH) : rounds;
+        }
+
         private void uniform() {
             if (Sampler.of(protocol, n)
                     .partitionEvery(0)
                     .values(VALUES)
                     .seed(batches)
-                    .sample(done -> 3 * left > 2 * rounds, this::observe)
+                    .sample(done -> 3 * left > 2 * size(), this::observe)
                     .failure()
                     .isPresent()) {
                 throw new Refuted();

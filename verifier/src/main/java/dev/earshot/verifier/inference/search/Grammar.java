@@ -55,9 +55,12 @@ final class Grammar {
     final List<Order> orders = new ArrayList<>();
     final List<Term> thresholds;
 
+    final Landmarks landmarks;
     private final StateParts parts;
     private final List<Function> parameters;
     private final Map<Term, Integer> numbers = new HashMap<>();
+    /** By the key of a test, whether it is negated, and its value where a part is absent. */
+    private final Map<List<Object>, Integer> byTest = new HashMap<>();
     /** The terms that are evaluated in a state; all else is computed from their values. */
     private final List<Term> features = new ArrayList<>();
 
@@ -68,7 +71,7 @@ final class Grammar {
     Grammar(RoundSystem system, StateParts parts) {
         this.parts = parts;
         this.parameters = system.parameters();
-        Landmarks landmarks = new Landmarks(system, parts);
+        this.landmarks = new Landmarks(system, parts);
         this.thresholds = List.copyOf(landmarks.thresholds);
         for (Var process : List.of(P, Q)) {
             if (system.speaksOf(Vocabulary.ALIVE)) {
@@ -205,10 +208,32 @@ final class Grammar {
                                 isNegated,
                                 ifAbsent));
                     }
+                    byTest.putIfAbsent(
+                            List.of(Clause.key(test, P), isNegated, ifAbsent), numbers.getOrDefault(term, -1));
                 }
             }
         }
         return numbers.getOrDefault(plain, -1);
+    }
+
+    /** The number of the literal for a test; -1 if there is none. */
+    int literal(Term test, boolean isNegated, boolean ifAbsent) {
+        int same = numbers.getOrDefault(isNegated ? Terms.not(test) : test, -1);
+        return byTest.getOrDefault(List.of(Clause.key(test, P), isNegated, ifAbsent), same);
+    }
+
+    /** Whether the one threshold takes at least as many processes as the other, in each group that was seen. */
+    boolean isAsHigh(int one, int other) {
+        return one == other || leastCounts.values().stream().allMatch(least -> least[one] >= least[other]);
+    }
+
+    /** How many thresholds are reached without some process, in a group with these parameters. */
+    long properQuorums(int n, Map<String, Integer> values) {
+        Structure.Builder group = Structure.of(n);
+        parameters.forEach(it -> group.set(it, new Value.Int(values.getOrDefault(Vocabulary.fieldOf(it), 0))));
+        return IntStream.of(leastCounts(group.build()))
+                .filter(least -> least < n)
+                .count();
     }
 
     private int feature(Term term) {

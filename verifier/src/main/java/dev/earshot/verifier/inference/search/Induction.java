@@ -48,8 +48,8 @@ final class Induction implements AutoCloseable {
     /** An obligation of the author's; each of the ways is enough. */
     record Wanted(ProofObligation obligation, List<Goal> ways) {}
 
-    /** A state that satisfies the lemmas and violates a goal; else those lemmas that were needed. */
-    record Answer(Optional<Supplier<Structure>> counterexample, List<Lemma.At> needed) {}
+    /** A state that satisfies the lemmas and violates a goal; else those lemmas that were needed, or all if the solver gave up. */
+    record Answer(Optional<Supplier<Structure>> counterexample, List<Lemma.At> needed, boolean isGivenUp) {}
 
     final RoundSystem system;
     final Points points;
@@ -57,6 +57,7 @@ final class Induction implements AutoCloseable {
 
     private final Prover prover;
     private final Budget budget;
+    private final Carried carried;
     private final List<Integer> groups;
     private final int least;
     /** The definition of the initial state, and what is given of it. */
@@ -69,9 +70,15 @@ final class Induction implements AutoCloseable {
 
     private final Set<Term> vocabulary = new LinkedHashSet<>();
     private final Map<List<Integer>, GroupSolver> solvers = new HashMap<>();
+    private final Map<Integer, Term> fewValues = new HashMap<>();
+    /** By round, the smallest group in which the solver gave up. */
+    private final Map<Integer, Integer> tooLarge = new HashMap<>();
+    /** By goal and group, the searches that found nothing. */
+    private final Map<List<Object>, List<GroupSolver.Answer>> fruitless = new HashMap<>();
 
     /** @param groups in which counterexamples are searched */
-    Induction(Session session, Prover prover, List<Integer> groups, Budget budget) {
+    Induction(Session session, Prover prover, List<Integer> groups, Carried carried, Budget budget) {
+        this.carried = carried;
         this.system = session.model().unguided();
         this.points = new Points(system);
         this.least = session.groups().least();
@@ -154,25 +161,22 @@ final class Induction implements AutoCloseable {
                 : round;
     }
 
-    /** That each way to its point establishes the lemma. */
-    List<Goal> goalsOf(Lemma.At lemma) {
-        if (points.isGap(lemma.point())) {
-            Points.Gap gap = points.gap(lemma.point());
+    /** That each way to the point establishes the formula. */
+    List<Goal> establishing(int point, Term formula, Optional<Lemma.At> lemma) {
+        if (points.isGap(point)) {
+            Points.Gap gap = points.gap(point);
             Goal link = links(gap.termination()).get(gap.link());
             return List.of(new Goal(
-                    link.point,
-                    link.round,
-                    link.sequent.withGoal("lemma", after(link.round, lemma.term())),
-                    Optional.of(lemma),
-                    groups));
+                    link.point, link.round, link.sequent.withGoal("lemma", after(link.round, formula)), lemma, groups));
         }
-        List<Integer> before = IntStream.range(Goal.START, rounds())
-                .filter(round -> next(round) == lemma.point())
-                .boxed()
+        return IntStream.range(Goal.START, rounds())
+                .filter(round -> next(round) == point)
+                .mapToObj(round -> ending(round, formula, lemma))
                 .toList();
-        return before.stream()
-                .map(round -> establishing(round, lemma.term(), Optional.of(lemma)))
-                .toList();
+    }
+
+    List<Goal> goalsOf(Lemma.At lemma) {
+        return establishing(lemma.point(), lemma.term(), Optional.of(lemma));
     }
 
     Term after(int round, Term formula) {
@@ -180,7 +184,7 @@ final class Induction implements AutoCloseable {
     }
 
     /** That the formula holds at the end of the round. */
-    Goal establishing(int round, Term formula, Optional<Lemma.At> lemma) {
+    private Goal ending(int round, Term formula, Optional<Lemma.At> lemma) {
         return new Goal(
                 round,
                 round,
@@ -240,30 +244,70 @@ final class Induction implements AutoCloseable {
         return check(goal, assumed, goal.groups);
     }
 
+    /** A counterexample to a goal with many conjuncts. If the solver gives up, that says nothing of single goals. */
+    Optional<Structure> anyStep(Goal goal, List<Lemma.At> assumed) {
+        return search(goal, assumed, groups.get(0)).structure().map(it -> total(it.get()));
+    }
+
     private Answer check(Goal goal, List<Lemma.At> assumed, Collection<Integer> among) {
-        List<Term> formulas = premises(goal);
-        assumed.forEach(each -> formulas.add(each.term()));
         Set<Term> needed = new HashSet<>();
+        boolean isGivenUp = false;
         for (int n : among) {
-            GroupSolver.Answer answer = solvers.computeIfAbsent(List.of(goal.round, n), any -> solver(n))
-                    .refute(formulas, goal.sequent.goal().formula());
-            budget.spend(Budget.QUESTION + answer.effort());
+            GroupSolver.Answer answer = search(goal, assumed, n);
             if (answer.structure().isPresent()) {
                 return new Answer(
-                        Optional.of(() -> total(answer.structure().get().get())), List.of());
+                        Optional.of(() -> total(answer.structure().get().get())), List.of(), false);
             }
             needed.addAll(answer.conflict());
+            if (answer.isGivenUp()) {
+                isGivenUp = true;
+                tooLarge.merge(goal.round, n, Math::min);
+            }
         }
         return new Answer(
                 Optional.empty(),
-                assumed.stream().filter(it -> needed.contains(it.term())).toList());
+                assumed.stream().filter(it -> needed.contains(it.term())).toList(),
+                isGivenUp);
+    }
+
+    private GroupSolver.Answer search(Goal goal, List<Lemma.At> assumed, int n) {
+        Set<Term> formulas = new LinkedHashSet<>(premises(goal));
+        assumed.forEach(each -> formulas.add(each.term()));
+        if (groups.contains(n) && goal.round != Goal.START) {
+            formulas.add(fewValues.computeIfAbsent(
+                    goal.round,
+                    round -> carried.few(
+                            Rewriting.functions(Terms.and(premises(ending(round, Literal.TRUE, Optional.empty())))),
+                            background.size() > 1 ? 2 : 1)));
+        }
+        Term claim = goal.sequent.goal().formula();
+        List<GroupSolver.Answer> earlier = fruitless.computeIfAbsent(List.of(claim, n), any -> new ArrayList<>());
+        for (GroupSolver.Answer each : earlier) {
+            if (formulas.containsAll(each.conflict())) {
+                budget.spend(Budget.STATE);
+                return each;
+            }
+        }
+        GroupSolver.Answer answer = solvers.computeIfAbsent(List.of(goal.round, n), any -> solver(n))
+                .refute(List.copyOf(formulas), claim);
+        budget.spend(Budget.QUESTION + answer.effort());
+        if (answer.structure().isEmpty()) {
+            earlier.add(answer);
+        }
+        return answer;
+    }
+
+    /** Whether the solver has given up on a goal of the same round, in the same group. */
+    boolean isHard(Goal goal) {
+        return goal.groups.contains(tooLarge.get(goal.round));
     }
 
     /** Whether another small group has a counterexample to the goal with its support; it is searched from now on. */
     boolean failsInAnotherGroup(Goal goal) {
         return failsIn(
                 goal,
-                Stream.concat(groups.stream(), IntStream.rangeClosed(least, 2).boxed()));
+                Stream.concat(groups.stream(), IntStream.rangeClosed(least, 2).boxed())
+                        .filter(n -> !tooLarge.containsValue(n)));
     }
 
     /** The same for the next group in size, which takes much longer. */
@@ -272,7 +316,7 @@ final class Induction implements AutoCloseable {
     }
 
     private boolean failsIn(Goal goal, Stream<Integer> sizes) {
-        return sizes.filter(n -> !goal.groups.contains(n))
+        return sizes.filter(n -> !goal.groups.contains(n) && n <= tooLarge.getOrDefault(goal.round, n))
                 .anyMatch(n ->
                         check(goal, goal.support, List.of(n)).counterexample().isPresent() && goal.groups.add(n));
     }
@@ -309,28 +353,45 @@ final class Induction implements AutoCloseable {
 
     /** Whether the prover's first attempts prove it for every n. */
     boolean isEvident(Goal goal, List<Lemma.At> assumed) {
+        return glance(goal, assumed) instanceof Outcome.Proved;
+    }
+
+    private Outcome glance(Goal goal, List<Lemma.At> assumed) {
         Outcome outcome = prover.glance(sequent(goal, assumed));
         budget.spend(Budget.PROOF + outcome.effort());
-        return outcome instanceof Outcome.Proved;
+        return outcome;
     }
 
     /** Tries a short proof for every n, and returns the support of the goal with those further lemmas that it needs. */
     Optional<List<Lemma.At>> prove(Goal goal, List<Lemma.At> further) {
-        List<Lemma.At> all = Stream.concat(goal.support.stream(), further.stream())
-                .distinct()
-                .toList();
-        if (!(briefly(goal, all) instanceof Outcome.Proved proof)) {
+        return needed(goal.support, further, all -> briefly(goal, all));
+    }
+
+    /** Those of the lemmas from which the prover's first attempts prove the goal. */
+    Optional<List<Lemma.At>> proveAtOnce(Goal goal, List<Lemma.At> lemmas) {
+        return needed(List.of(), lemmas, all -> glance(goal, all));
+    }
+
+    private Optional<List<Lemma.At>> needed(
+            List<Lemma.At> fixed,
+            List<Lemma.At> further,
+            java.util.function.Function<List<Lemma.At>, Outcome> attempt) {
+        List<Lemma.At> all =
+                Stream.concat(fixed.stream(), further.stream()).distinct().toList();
+        if (!(attempt.apply(all) instanceof Outcome.Proved proof)) {
             return Optional.empty();
         }
-        if (all.size() == goal.support.size()) {
+        if (all.size() == fixed.size()) {
             return Optional.of(all);
         }
         Set<String> core = prover.core(proof.certificate());
         List<Lemma.At> used = all.stream()
-                .filter(it -> goal.support.contains(it) || core.contains(label(all.indexOf(it))))
+                .filter(it -> fixed.contains(it) || core.contains(label(all.indexOf(it))))
                 .toList();
-        // a hypothesis that defines a function is inlined, and so is in no core
-        return Optional.of(used.equals(all) || briefly(goal, used) instanceof Outcome.Proved ? used : all);
+        // a hypothesis that defines a function is inlined, and so is in no core; a bound defines none
+        boolean isEnough = all.stream().allMatch(it -> used.contains(it) || it.isBound())
+                || attempt.apply(used) instanceof Outcome.Proved;
+        return Optional.of(isEnough ? used : all);
     }
 
     private static String label(int index) {

@@ -46,8 +46,12 @@ final class Landmarks {
     /** Each says that a count is large. */
     final Set<Term> thresholds = new LinkedHashSet<>(List.of(ALL, SOME));
 
+    /** The thresholds that the senders reach when a guard passes, each with the symbols that the guard reads. */
+    final Map<Term, Set<Function>> ofSenders = new LinkedHashMap<>();
+
     final Set<Sort> ordered = new HashSet<>(Set.of(Sort.INT));
     final Carried carried;
+    final boolean hasLiars;
 
     /** The fields that keep a value which all processes compute alike, such as the size of a quorum. */
     final Map<Function, Term> constants = new LinkedHashMap<>();
@@ -91,8 +95,13 @@ final class Landmarks {
             quantities.add(Terms.count(process, Terms.not(Terms.apply(Vocabulary.ALIVE, process))));
             system.parameters().forEach(parameter -> quantities.add(Terms.apply(parameter)));
         }
-        if (system.rounds().stream().anyMatch(round -> round.arrival().isPresent())) {
-            withoutLiars(system.parameters());
+        this.hasLiars =
+                system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
+        if (hasLiars) {
+            Set<Function> assumed = new HashSet<>();
+            system.assumptions()
+                    .forEach(it -> it.at().forEach(at -> assumed.addAll(Rewriting.functions(at.formula()))));
+            withoutLiars(system.parameters().stream().filter(assumed::contains).toList());
         }
         system.rounds().forEach(round -> premises.environment(round.index()).forEach(it -> formulas.add(it.formula())));
         this.carried = new Carried(system, formulas);
@@ -117,9 +126,12 @@ final class Landmarks {
 
     /** Of the messages that reach a threshold, some parameter bounds those that are altered. */
     private void withoutLiars(List<Function> parameters) {
-        for (Term threshold : thresholds.stream().skip(2).toList()) {
-            parameters.forEach(liars -> threshold(reached(threshold, Terms.add(COUNT, Terms.apply(liars)))));
+        Map<Term, Set<Function>> ofMessages = new LinkedHashMap<>(ofSenders);
+        if (!parameters.isEmpty()) {
+            ofSenders.clear();
         }
+        ofMessages.forEach((threshold, read) ->
+                parameters.forEach(liars -> threshold(reached(threshold, Terms.add(COUNT, Terms.apply(liars))), read)));
     }
 
     private void notice(Term term) {
@@ -156,8 +168,8 @@ final class Landmarks {
             Term shape = Terms.rebuild(
                     apply.symbol(),
                     apply.arguments().stream().map(Landmarks::counted).toList());
-            threshold(shape);
-            threshold(Terms.not(shape));
+            threshold(shape, Rewriting.functions(apply));
+            threshold(Terms.not(shape), Rewriting.functions(apply));
         }
     }
 
@@ -180,7 +192,7 @@ final class Landmarks {
                                 it.role() == Role.PARAMETER && it.parameters().isEmpty());
     }
 
-    private void threshold(Term shape) {
+    private void threshold(Term shape, Set<Function> read) {
         if (shape instanceof Apply apply
                 && isComparison(apply)
                 && isConstant(apply.argument(0))
@@ -188,6 +200,9 @@ final class Landmarks {
                 && isSmall(apply)
                 && !Rewriting.functions(apply).contains(Vocabulary.PHASE)) {
             thresholds.add(apply);
+            if (!apply.equals(SOME) && !apply.equals(ALL)) {
+                ofSenders.computeIfAbsent(apply, any -> new HashSet<>()).addAll(read);
+            }
         }
     }
 

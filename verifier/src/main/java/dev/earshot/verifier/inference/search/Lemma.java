@@ -1,5 +1,9 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.BitSet;
@@ -16,6 +20,17 @@ final class Lemma {
     record At(Lemma lemma, int point) {
         Term term() {
             return lemma.readings.apply(point);
+        }
+
+        boolean isBound() {
+            return term() instanceof Bind
+                    && Rewriting.contains(
+                            term(),
+                            it -> it instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT)));
+        }
+
+        boolean counts() {
+            return lemma.clause.filter(Clause::counts).isPresent();
         }
     }
 

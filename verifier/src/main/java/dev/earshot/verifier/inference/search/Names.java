@@ -3,6 +3,7 @@ package dev.earshot.verifier.inference.search;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -14,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** Names a clause by what it says, as in "if p.ready, a quorum has ts > phase". */
+/** Names a clause by all that it says, as in "if p.ready, more than n/2 have ts > phase". */
 final class Names {
     /** From Java to the notation of a paper, in this order. */
     private static final List<Map.Entry<String, String>> SHORTER = List.of(
@@ -49,16 +51,42 @@ final class Names {
         }
         Term body = Terms.or(cases);
         List<Term> disjuncts = new ArrayList<>(body.operands(Operator.OR));
-        // that a part exists goes without saying where it is read
-        parts.guard(body).operands(Operator.AND).forEach(guard -> disjuncts.remove(Terms.not(guard)));
+        // where a part is set, so is the record that holds it
+        List<Term> guards = parts.guard(body).operands(Operator.AND);
+        guards.stream()
+                .filter(guard -> body.operands(Operator.OR).contains(Terms.not(guard)))
+                .forEach(guard ->
+                        parts.guard(guard).operands(Operator.AND).forEach(outer -> disjuncts.remove(Terms.not(outer))));
         Term conclusion = disjuncts.stream()
                 .reduce((one, other) -> rank(one) > rank(other) ? one : other)
                 .orElse(body);
         disjuncts.remove(conclusion);
         StringJoiner name = new StringJoiner(" and ", "if ", ", ").setEmptyValue("");
-        disjuncts.forEach(each -> name.add(text(Terms.not(each), parts, scope)));
+        disjuncts.forEach(each -> name.add(premise(Terms.not(each), parts, scope)));
         String whole = name + conclusion(conclusion, parts, scope);
         return scope.size() < 2 && quantified(conclusion).isEmpty() ? whole.replaceAll("(?<![.\\w])p\\.", "") : whole;
+    }
+
+    private static String premise(Term premise, StateParts parts, List<Var> scope) {
+        String text = text(premise, parts, scope);
+        return premise.operands(Operator.OR).size() > 1 ? "(" + text + ")" : text;
+    }
+
+    /** Solves a threshold for its count: {@code n < 2 * count + f} gives "more than (n - f)/2". */
+    private static Optional<String> amount(Term threshold, Bind count, StateParts parts, List<Var> scope) {
+        if (!(threshold instanceof Apply order && (order.is(Operator.LT) || order.is(Operator.LE)))) {
+            return Optional.empty();
+        }
+        IntFunction<Term> lacking = k -> Rewriting.rewrite(
+                Terms.sub(order.argument(0), order.argument(1)), it -> it.equals(count) ? Terms.integer(k) : it);
+        if (!(Terms.sub(lacking.apply(0), lacking.apply(1)) instanceof Literal factor && factor.value() > 0)) {
+            return Optional.empty();
+        }
+        String bound = text(lacking.apply(0), parts, scope).replaceAll("(?<![.\\w])p\\.", "");
+        boolean isSum = lacking.apply(0) instanceof Apply sum && sum.is(Operator.ADD);
+        return Optional.of((order.is(Operator.LT) ? "more than " : "at least ")
+                + (factor.value() == 1 ? bound : (isSum ? "(" + bound + ")" : bound) + "/" + factor.value())
+                        .replaceAll("(?<=\\d) \\* ", ""));
     }
 
     private static int rank(Term disjunct) {
@@ -82,7 +110,7 @@ final class Names {
 
     private static String conclusion(Term conclusion, StateParts parts, List<Var> scope) {
         return quantified(conclusion)
-                .map(bind -> {
+                .flatMap(bind -> {
                     List<Var> inner = Stream.concat(scope.stream(), bind.variables().stream())
                             .toList();
                     List<Term> guards = parts.guard(bind.body()).operands(Operator.AND);
@@ -93,10 +121,9 @@ final class Names {
                                     parts,
                                     inner)
                             .replaceAll("(?<![.\\w])" + (char) ('p' + scope.size()) + "\\.", "");
-                    return (bind.is(Binder.COUNT)
-                                    ? "a quorum has "
-                                    : bind.is(Binder.EXISTS) ? "some process has " : "all have ")
-                            + member;
+                    return bind.is(Binder.COUNT)
+                            ? amount(conclusion, bind, parts, scope).map(it -> it + " have " + member)
+                            : Optional.of((bind.is(Binder.EXISTS) ? "some process has " : "all have ") + member);
                 })
                 .orElseGet(() -> text(conclusion, parts, scope));
     }

@@ -46,6 +46,10 @@ final class Points {
         return point >= rounds;
     }
 
+    IntStream gaps() {
+        return IntStream.range(rounds, rounds + gaps.size());
+    }
+
     Gap gap(int point) {
         return gaps.get(point - rounds);
     }

@@ -1,9 +1,8 @@
 package dev.earshot.verifier.inference.search;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Works backwards from the claims. Each goal gets lemmas that support it, and each lemma the goal that the preceding
@@ -32,6 +30,9 @@ final class ProofGraph {
     /** How often a claim gets other lemmas because the prover cannot follow. */
     private static final int RETRIES = 2;
 
+    /** How many conjectures the prover tries one by one. */
+    private static final int GUESSES = 4;
+
     private final Induction induction;
     private final Examples examples;
     private final Supporter supporter;
@@ -41,12 +42,13 @@ final class ProofGraph {
     /** The lemmas of the proofs that are finished. */
     private final Set<Lemma.At> proved = new LinkedHashSet<>();
 
-    private @Nullable List<Lemma.At> basics;
+    private final Stock stock;
 
-    ProofGraph(Induction induction, Examples examples, Supporter supporter, Workers.Told progress) {
+    ProofGraph(Induction induction, Examples examples, Supporter supporter, Stock stock, Workers.Told progress) {
         this.induction = induction;
         this.examples = examples;
         this.supporter = supporter;
+        this.stock = stock;
         this.progress = progress;
         this.properties = induction.system.claims().stream()
                 .filter(ProofGraph::isProperty)
@@ -68,23 +70,14 @@ final class ProofGraph {
                         properties.stream()
                                 .flatMap(it -> it.property.orElseThrow().at(round).stream())
                                 .map(StatedClaim.At::formula),
-                        Supporter.at(basics == null ? List.of() : basics, round).stream()
-                                .map(Lemma.At::term))
+                        Supporter.at(stock.basicsSoFar(), round).stream().map(Lemma.At::term))
                 .toList();
     }
 
-    /** Runs are executed only once a goal needs them. */
-    private List<Lemma.At> basics() {
-        if (basics == null) {
-            examples.extend();
-            examples.extend();
-            basics = supporter.basics();
-        }
-        return basics;
-    }
-
     private List<Lemma.At> basics(int round) {
-        return Supporter.at(basics(), round).stream().filter(this::isPlausible).toList();
+        return Supporter.at(stock.basics(), round).stream()
+                .filter(this::isPlausible)
+                .toList();
     }
 
     private boolean isPlausible(Lemma.At each) {
@@ -121,7 +114,7 @@ final class ProofGraph {
             Lemma failed = goal.keeps.get().lemma();
             failed.reject(goal.keeps.get().point());
             if (!induction.points.isGap(goal.keeps.get().point())
-                    && basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
+                    && stock.basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
                 // to establish it anew in each phase takes lemmas that merely restate it
                 IntStream.range(0, induction.rounds()).forEach(failed::reject);
             }
@@ -173,23 +166,81 @@ final class ProofGraph {
                                 .filter(kept -> kept.lemma().equals(each.lemma()))
                                 .isPresent())
                 .toList();
-        boolean isFree = induction.check(goal, free).counterexample().isEmpty();
-        Optional<List<Lemma.At>> support = supporter.support(goal, isFree ? free : known);
+        boolean isHard = induction.isHard(goal);
+        if (isHard && followsFromOneMore(goal, free)) {
+            return true;
+        }
+        Optional<List<Lemma.At>> support =
+                supporter.support(goal, isEnough(goal, free) ? free : withConjectures(goal, known));
+        if (support.isPresent() && !isEnough(goal, support.get())) {
+            // the solver gave up, so only a proof can tell which lemmas are needed
+            return (!isHard && followsFromOneMore(goal, free))
+                    || proveFrom(
+                            goal,
+                            support.get().stream()
+                                    .filter(it -> free.contains(it)
+                                            || !it.counts()
+                                            || free.stream().noneMatch(Lemma.At::counts))
+                                    .toList());
+        }
         support.ifPresent(found -> {
             goal.support = found;
             goal.status = induction.isEvident(goal, found) ? Goal.Status.PROVED : Goal.Status.SUPPORTED;
-            if (goal.status == Goal.Status.SUPPORTED && induction.failsInAnotherGroup(goal)) {
+        });
+        if (goal.status == Goal.Status.SUPPORTED) {
+            // what holds of a quorum often holds of all in a small group, which so hides the need to count
+            boolean mayLackCount = !isHard && goal.support.stream().noneMatch(Lemma.At::counts);
+            if (!(mayLackCount && followsFromOneMore(goal, free)) && induction.failsInAnotherGroup(goal)) {
                 goal.reopen();
             }
-        });
+        }
         return support.isPresent();
+    }
+
+    /** Lets the prover choose the support: the lemmas in use, alone or with one conjecture that counts. */
+    private boolean followsFromOneMore(Goal goal, List<Lemma.At> free) {
+        if (goal.round == Goal.START) {
+            return false;
+        }
+        Set<Function> cone = induction.cone(goal);
+        Stream<List<Lemma.At>> extended = conjectured(goal)
+                .filter(it -> it.counts() && !free.contains(it))
+                .filter(it -> Rewriting.functions(it.term()).stream()
+                        .allMatch(read ->
+                                cone.contains(read) || (read.role() != Role.STATE && read.role() != Role.INITIAL)))
+                .limit(GUESSES)
+                .map(it -> Stream.concat(free.stream(), Stream.of(it)).toList());
+        return Stream.concat(Stream.of(free), extended)
+                .anyMatch(lemmas -> isProved(goal, induction.proveAtOnce(goal, lemmas)));
+    }
+
+    private Stream<Lemma.At> conjectured(Goal goal) {
+        return stock.conjectured(goal, properties).stream()
+                .filter(it -> isPlausible(it) && !goal.unhelpful.contains(it.lemma()));
+    }
+
+    private boolean isEnough(Goal goal, List<Lemma.At> lemmas) {
+        Induction.Answer answer = induction.check(goal, lemmas);
+        return answer.counterexample().isEmpty() && !answer.isGivenUp();
+    }
+
+    /** Adds conjectures if the goal needs them, and those that count only if the others are not enough. */
+    private List<Lemma.At> withConjectures(Goal goal, List<Lemma.At> known) {
+        Set<Lemma.At> all = new LinkedHashSet<>(known);
+        for (boolean counts : List.of(false, true)) {
+            if (goal.round != Goal.START && !isEnough(goal, List.copyOf(all))) {
+                conjectured(goal).filter(it -> it.counts() == counts).forEach(all::add);
+            }
+        }
+        return List.copyOf(all);
     }
 
     /** Whether the goal is proved now, or open for another attempt. */
     private boolean prove(Goal goal) {
 
         // in a small group every number is bounded, whatever the lemmas say
-        if (proveFrom(goal, bounds(goal))) {
+        if (proveFrom(
+                goal, basics(goal.round).stream().filter(Lemma.At::isBound).toList())) {
             return true;
         }
         boolean hasLearned = induction.failsInLargerGroup(goal);
@@ -210,20 +261,14 @@ final class ProofGraph {
 
     /** Tries a proof with more lemmas, and keeps those that it needs. */
     private boolean proveFrom(Goal goal, List<Lemma.At> more) {
-        Optional<List<Lemma.At>> needed = induction.prove(goal, more);
+        return isProved(goal, induction.prove(goal, more));
+    }
+
+    private static boolean isProved(Goal goal, Optional<List<Lemma.At>> needed) {
         needed.ifPresent(support -> {
             goal.support = support;
             goal.status = Goal.Status.PROVED;
         });
         return needed.isPresent();
-    }
-
-    private List<Lemma.At> bounds(Goal goal) {
-        return basics(goal.round).stream()
-                .filter(each -> each.term() instanceof Bind
-                        && Rewriting.contains(
-                                each.term(),
-                                it -> it instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT))))
-                .toList();
     }
 }

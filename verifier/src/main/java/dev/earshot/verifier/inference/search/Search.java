@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +37,8 @@ public final class Search {
 
     /** In smaller groups no quorum differs from all processes. */
     private static final int FIRST_GROUP = 3;
+
+    private static final int LAST_CHEAP_GROUP = 5;
 
     /** Why a search has ended. */
     public enum Ending {
@@ -58,9 +61,9 @@ public final class Search {
      * What holds after a good round of which the author claims nothing.
      *
      * @param link the index of the round in the termination
-     * @param comment says in Java what to write there
+     * @param statement its Java for the body of {@code specify(Spec spec)}
      */
-    public record Step(String termination, int link, Term formula, String comment) {}
+    public record Step(String termination, int link, Term formula, String statement) {}
 
     /**
      * The first goal that stays open.
@@ -95,7 +98,7 @@ public final class Search {
         public List<String> statements() {
             return Stream.concat(
                             invariants.stream().map(Invariant::statement),
-                            steps.stream().map(Step::comment))
+                            steps.stream().map(Step::statement))
                     .toList();
         }
     }
@@ -133,7 +136,7 @@ public final class Search {
         Grammar grammar = DeepStack.call(() -> new Grammar(system, parts));
         Map<Integer, List<Protocol<P>>> made = new HashMap<>();
         IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
-        List<Integer> groups = groups(session, among);
+        List<Integer> groups = groups(session, among, grammar);
         Examples examples = new Examples(system, grammar, budget);
         Stream.concat(groups.stream(), Stream.of(1, 2, 4, 5))
                 .distinct()
@@ -144,9 +147,10 @@ public final class Search {
             // up to five processes, n / 3 is no more than one
             examples.include(View.LARGEST_GROUP, among.apply(View.LARGEST_GROUP));
         }
-        try (Induction induction = new Induction(session, prover, groups, budget)) {
+        try (Induction induction = new Induction(session, prover, groups, grammar.landmarks.carried, budget)) {
             Supporter supporter = new Supporter(grammar, examples, induction, budget);
-            ProofGraph graph = new ProofGraph(induction, examples, supporter, progress);
+            Stock stock = new Stock(grammar, new Conjectures(system, parts, grammar), induction, examples, supporter);
+            ProofGraph graph = new ProofGraph(induction, examples, supporter, stock, progress);
             Search search = new Search(induction, graph, budget);
             Ending ending = groups.isEmpty() ? Ending.STUCK : search.pursueAll();
             if (prover.isCancelled() || ending == Ending.REFUTED) {
@@ -184,17 +188,22 @@ public final class Search {
         }
     }
 
-    /** Two small groups. If possible, the first allows every parameter to be positive, so that it has faults. */
+    /** Two small groups. If possible, the first allows every parameter to be positive, so that it has faults, and no threshold there takes all processes. */
     private static <P extends RoundProcess<?, ?>> List<Integer> groups(
-            Session session, IntFunction<List<Protocol<P>>> among) {
+            Session session, IntFunction<List<Protocol<P>>> among, Grammar grammar) {
         List<Integer> allowed = session.groups().allowed().stream()
                 .filter(n -> n <= View.LARGEST_GROUP)
                 .toList();
+        ToLongFunction<Integer> quorums = n -> among.apply(n).stream()
+                .filter(it -> !it.parameters().containsValue(0))
+                .mapToLong(it -> grammar.properQuorums(n, it.parameters()))
+                .max()
+                .orElse(-1);
+        // of equally good groups, max takes the first
         Stream<Integer> faulty = IntStream.rangeClosed(FIRST_GROUP, View.LARGEST_GROUP - 1)
                 .boxed()
-                .filter(n ->
-                        among.apply(n).stream().anyMatch(it -> !it.parameters().containsValue(0)))
-                .findFirst()
+                .filter(n -> quorums.applyAsLong(n) >= 0)
+                .max(Comparator.comparingLong(n -> n > LAST_CHEAP_GROUP ? 0 : quorums.applyAsLong(n)))
                 .stream();
         return Stream.concat(faulty, allowed.stream().sorted(Comparator.comparing(n -> n < FIRST_GROUP)))
                 .distinct()
@@ -248,8 +257,13 @@ public final class Search {
         if (ways.stream()
                 .anyMatch(way -> obligation.kind() == Obligation.Kind.IN_RANGE
                         ? induction.isEvident(way, List.of())
-                        : induction.check(way, List.of()).counterexample().isEmpty()
-                                && (induction.isEvident(way, List.of()) || !induction.failsInAnotherGroup(way)))) {
+                        : (induction.isHard(way) && induction.isEvident(way, List.of()))
+                                || (induction
+                                                .check(way, List.of())
+                                                .counterexample()
+                                                .isEmpty()
+                                        && (induction.isEvident(way, List.of())
+                                                || !induction.failsInAnotherGroup(way))))) {
             return true;
         }
         boolean isClosed = ways.stream()

@@ -2,6 +2,7 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
@@ -65,11 +66,16 @@ final class Statements {
                     gap.termination(),
                     gap.link(),
                     all,
-                    "// in " + quoted(gap.termination()) + ", for the then() of round " + (gap.link() + 1)
-                            + ":\n//     .then(" + quoted(name) + ", g -> "
-                            + JavaText.of(all, parts, List.of()).orElseGet(all::toString) + ")"));
+                    "spec.afterGoodRound(" + quoted(gap.termination()) + ", " + (gap.link() + 1) + ", " + quoted(name)
+                            + ",\n        g -> "
+                            + terms.stream().map(this::conjunct).collect(Collectors.joining(" && ")) + ");"));
         });
         return steps;
+    }
+
+    private String conjunct(Term lemma) {
+        String java = JavaText.of(lemma, parts, List.of()).orElseGet(lemma::toString);
+        return lemma instanceof Bind ? java : "(" + java + ")";
     }
 
     private Search.Invariant invariant(List<Lemma.At> readings) {

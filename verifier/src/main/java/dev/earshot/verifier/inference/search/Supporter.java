@@ -2,17 +2,16 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.structure.Structure;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,41 +59,21 @@ final class Supporter {
         return lemmas.computeIfAbsent(Clause.key(term), any -> new Lemma(clause, term, clause.cost(grammar)));
     }
 
-    /** The largest inductive set of single literals about one process: bounds, and what each round resets. */
-    List<Lemma.At> basics() {
-        List<Lemma.At> basics = new ArrayList<>();
-        for (int i = 0; i < grammar.literals.size(); i++) {
-            if (!grammar.literals.get(i).term().free().contains(Grammar.Q)) {
-                Lemma lemma = lemma(new Clause(null, i));
-                IntStream.range(0, induction.rounds())
-                        .filter(round -> lemma.isPlausible(round, examples))
-                        .forEach(round -> basics.add(lemma.at(round)));
-            }
-        }
-        for (int known = -1; known != basics.size(); ) {
-            known = basics.size();
-            for (int round = Goal.START; round < induction.rounds(); round++) {
-                weaken(basics, round);
-            }
-        }
-        return basics;
+    /** The clauses as lemmas, at each of the points where no example contradicts them; the cheapest first. */
+    List<Lemma.At> plausible(List<Clause> clauses, IntStream points) {
+        budget.spend(clauses.size() * Budget.STATE);
+        return points.boxed()
+                .flatMap(point -> clauses.stream()
+                        .filter(it -> !it.excludes(examples.at(point)))
+                        .map(it -> lemma(it).at(point)))
+                .distinct()
+                .sorted(Comparator.comparingDouble(it -> it.lemma().cost))
+                .toList();
     }
 
-    private void weaken(List<Lemma.At> basics, int round) {
-        List<Lemma.At> kept = at(basics, induction.next(round));
-        Goal all = induction.establishing(
-                round, Terms.and(kept.stream().map(Lemma.At::term).toList()), Optional.empty());
-        induction
-                .check(all, at(basics, round))
-                .counterexample()
-                .map(Supplier::get)
-                .ifPresent(step -> {
-                    List<View> end = grammar.views(step, term -> induction.after(round, term));
-                    if (basics.removeIf(
-                            each -> kept.contains(each) && each.lemma().clause().excludes(end))) {
-                        weaken(basics, round);
-                    }
-                });
+    /** Lets these lemmas count as cheap when new ones are chosen. */
+    void prefer(List<Lemma.At> likely) {
+        likely.forEach(each -> tried.add(each.lemma()));
     }
 
     static List<Lemma.At> at(List<Lemma.At> lemmas, int round) {
@@ -126,7 +105,7 @@ final class Supporter {
             chosen.get().forEach(lemma -> assumed.add(placed(lemma, goal)));
             answer = induction.check(goal, assumed);
         }
-        List<Lemma.At> needed = minimal(goal, answer.needed());
+        List<Lemma.At> needed = minimal(goal, answer);
         needed.stream().filter(it -> !known.contains(it)).forEach(it -> tried.add(it.lemma()));
         return Optional.of(needed);
     }
@@ -136,13 +115,17 @@ final class Supporter {
         return lemma.at(goal.point == goal.round || lemma.isPlausible(goal.round, examples) ? goal.round : goal.point);
     }
 
-    private List<Lemma.At> minimal(Goal goal, List<Lemma.At> enough) {
+    private List<Lemma.At> minimal(Goal goal, Induction.Answer found) {
+        List<Lemma.At> enough = found.needed();
+        if (found.isGivenUp()) {
+            return enough;
+        }
         List<Lemma.At> needed = enough;
         for (int i = enough.size() - 1; i >= 0; i--) {
             List<Lemma.At> fewer = new ArrayList<>(needed);
             if (fewer.remove(enough.get(i))) {
                 Induction.Answer answer = induction.check(goal, fewer);
-                needed = answer.counterexample().isEmpty() ? answer.needed() : needed;
+                needed = answer.counterexample().isEmpty() && !answer.isGivenUp() ? answer.needed() : needed;
             }
         }
         return needed;
@@ -159,6 +142,7 @@ final class Supporter {
 
         Attempt(Goal goal) {
             this.goal = goal;
+            examples.extendTo(Examples.FOR_SEARCHING);
             this.slice = grammar.over(induction.cone(goal));
             this.near = new Separator(grammar, examples.at(goal.point), slice, budget);
             tried.stream()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
@@ -163,6 +164,44 @@ class SearchTest {
                         "\"ends\" has one good round, since each then is one round; if its conditions are for successive rounds, put then() between them");
     }
 
+    private static GoodPhases<Stages> bare(Spec<Stages> spec) {
+        return spec.termination("ends")
+                .when(PerRound.majority())
+                .then()
+                .then()
+                .then("done", g -> g.forAll(p -> p.done));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_pasted_claim_of_a_good_round_is_checked() {
+        Report report = verified(spec -> {
+            bare(spec);
+            spec.afterGoodRound("ends", 1, "done early", g -> g.forAll(p -> p.done));
+        });
+
+        assertThat(report.claims()).anyMatch(it -> it.verdict() instanceof Verdict.Refuted);
+    }
+
+    @Test
+    void a_pasted_claim_replaces_neither_the_goal_nor_later_rounds() {
+        assertThatThrownBy(() -> search(
+                        spec -> {
+                            bare(spec);
+                            spec.afterGoodRound("ends", 3, "anything", g -> true);
+                        },
+                        0))
+                .hasMessageContaining("no termination \"ends\" so far ends its round 3 with a bare then()");
+        assertThatThrownBy(() -> search(
+                        spec -> {
+                            GoodPhases<Stages> chain = bare(spec);
+                            spec.afterGoodRound("ends", 1, "anything", g -> true);
+                            chain.then("more", g -> false);
+                        },
+                        0))
+                .hasMessageContaining("after afterGoodRound; state all its rounds first");
+    }
+
     @Test
     void the_last_good_round_needs_a_goal() {
         assertThatThrownBy(() -> search(spec -> spec.termination("ends").then(), 0))
@@ -177,6 +216,6 @@ class SearchTest {
 
         Verification.of(found.report()).assertProved();
         assertThat(String.join("\n", found.statements()))
-                .contains("p.box.held", "p.next.getAsInt()", "for the then() of round 1");
+                .contains("p.box.held", "p.next.getAsInt()", "spec.afterGoodRound(\"all decide\", 1, ");
     }
 }
