@@ -44,11 +44,19 @@ class NewerLanguageTest {
                                 return;
                             }
                             a = switch (in.from(id())) {
+                                case Offer offer when offer.value() > 1 -> 3;
+                                case Offer offer when b -> 4;
+                                case Pair pair when in.isMajority() -> 5;
                                 case Offer offer -> offer.value() + 1;
                                 case Pair(Offer(int value), boolean right) -> right ? value : -value;
                                 case Nothing nothing -> 7;
                             };
                             b = in.exists(m -> m instanceof Pair(Offer(var value), var right) && right && value > 1);
+                            b ^= switch ((Object) colour) {
+                                case Offer offer -> false;
+                                case Pair pair -> false;
+                                default -> true;
+                            };
                             colour = switch (colour) {
                                 case RED -> Colour.GREEN;
                                 case GREEN -> b ? Colour.RED : Colour.GREEN;

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import java.math.BigInteger;
+import java.util.Objects;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
@@ -158,7 +160,7 @@ public record Call(
     /** What the body gives, executed where the guard holds; null if it never returns there. */
     public Val guarded(Term guard, Function<Call, Val> body) {
         if (guard == Literal.TRUE) {
-            return body.apply(this);
+            return Objects.requireNonNullElse(body.apply(this), Val.Poison.WORD);
         }
         Map<Object, Val> own = new LinkedHashMap<>(heap);
         Call on = new Call(machine, name, descriptor, arguments, own, path.when(guard), site);
@@ -203,7 +205,7 @@ public record Call(
         if (box instanceof Val.Poison || box instanceof Val.Cases) {
             return box;
         }
-        Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
+        if (box.datum() instanceof Datum.Atom atom && (atom.type() == BigInteger.class || atom.type() == Long.class && primitive != long.class)) { throw refusal(Describe.kind(box) + " is narrowed by a cast that is not checked; leave the cast out"); } Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
         return Val.of(term(box, sort), primitive);
     }
 
@@ -216,7 +218,7 @@ public record Call(
         }
         if (isPrimitive && wantsPrimitive) {
             Val declared = Convert.toDeclared(value, from);
-            return to.getSort() == Type.LONG ? Val.of(Convert.integer(declared), long.class) : declared;
+            return !from.equals(to) && Convert.primitive(to) == long.class ? Val.of(Convert.integer(declared), long.class) : declared;
         }
         if (isPrimitive) {
             return Convert.boxed(value, from);

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -18,7 +19,7 @@ import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Optional; import java.util.stream.Collector;
 
 /** Casts and {@code instanceof}. */
 public final class Casts {
@@ -48,13 +49,13 @@ public final class Casts {
         if (value.datum() instanceof Datum.Choice choice) {
             List<Term> guards = new ArrayList<>();
             for (Datum.Case each : choice.cases()) {
-                if (type.isAssignableFrom(each.type())) {
+                if (isOf(machine, new Val.Data(each.content()), type) == Literal.TRUE) {
                     guards.add(each.guard());
                 }
             }
             return guards.size() == choice.cases().size() ? Literal.TRUE : Terms.or(guards);
         }
-        if (value instanceof Val.Lambda lambda) {
+        if (value instanceof Val.Lambda lambda && given(value) == null) {
             return Literal.of(
                     lambda.shape().interfaces().stream().anyMatch(type::isAssignableFrom) || type == Object.class);
         }
@@ -74,7 +75,10 @@ public final class Casts {
         return Literal.of(type.isAssignableFrom(known));
     }
 
-    /** Whether it is an object of one of the author's classes that is no record. */
+    /** Whether it is the function that is read in place of one of the JDK's collectors. */
+public static boolean isCollector(Val value) { return value instanceof Val.Lambda lambda && lambda.handle().caller() == CollectorsModel.class && lambda.shape().instantiated().startsWith("(Ljava/util/stream/Stream;)"); }
+
+/** Whether it is an object of one of the author's classes that is no record. */
     public static boolean isHelper(Val value) {
         return helper(value) != null;
     }
@@ -95,7 +99,7 @@ public final class Casts {
         if (isHelper(value)) {
             return null;
         }
-        if (value == Val.Given.OUTBOX) {
+        if (isCollector(value)) { return Collector.class; } if (value == Val.Given.OUTBOX) {
             return Outbox.class;
         }
         if (value instanceof Val.Cell cell) {

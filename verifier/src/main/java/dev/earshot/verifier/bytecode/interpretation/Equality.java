@@ -98,7 +98,7 @@ public final class Equality {
         if (other instanceof Val.Poison || other instanceof Val.Clash) {
             throw new Unreadable(other instanceof Val.Clash clash ? clash.message() : "a value after an error");
         }
-        return Terms.and(other.isSet(), builtIn(call, receiver, other.target()));
+        return other.isSet() == Literal.FALSE ? Literal.FALSE : Terms.and(other.isSet(), builtIn(call, receiver, other.target()));
     }
 
     /** Whether the method was written by an author, and not by the JDK, the library, or the compiler for a record. */
@@ -121,31 +121,28 @@ public final class Equality {
 
     /**
      * {@code Objects.equals}, which also the {@code equals} of records and options calls. It returns true for identical
-     * objects without calling {@code equals}, so that method must be reflexive.
+     * objects without calling {@code equals}, so that method must be reflexive. It does call it with null.
      */
     public static Term nullSafe(Call call, Val a, Val b) {
         Term first = a.isSet();
         Term second = b.isSet();
         Term both = Terms.and(first, second);
-        Val equal = both == Literal.FALSE
-                ? null
-                : call.guarded(both, inner -> {
-                    requireReflexive(
-                            inner, Casts.isHelper(a.target()) ? new Val.Data(inner.datum(a.target())) : a.target());
-                    return Val.bool(equal(inner, a.target(), b.target()));
-                });
-        Term same = equal == null ? Literal.FALSE : call.term(equal, Sort.BOOL);
-        return Terms.or(Terms.and(both, same), Terms.and(Terms.not(first), Terms.not(second)));
-    }
+        Term same = where(call, both, inner -> { requireReflexive(inner, Casts.isHelper(a.target()) ? new Val.Data(inner.datum(a.target())) : a.target()); return equal(inner, a.target(), b.target()); });
+Term onlyFirst = a.target().datum() instanceof Datum.Keyed ? Literal.FALSE : Terms.and(first, Terms.not(second));
+Term equalsNull = where(call, onlyFirst, inner -> equal(inner, a.target(), Val.Data.NULL));
+return Terms.or(Terms.and(both, same), Terms.and(Terms.not(first), Terms.not(second)), Terms.and(onlyFirst, equalsNull)); }
 
-    private static void requireReflexive(Call call, Val value) {
+/** The test, run where the guard holds; false if it never returns there. */
+private static Term where(Call call, Term guard, Function<Call, Term> test) {
+Val result = guard == Literal.FALSE ? null : call.guarded(guard, inner -> Val.bool(test.apply(inner)));
+return result == null ? Literal.FALSE : call.term(result, Sort.BOOL); }
+
+    private static void requireReflexive(Call call, Val value) { Class<?> type = Casts.known(call.machine(), value);
         if (value.datum() instanceof Datum.Choice choice) {
             choice.cases().forEach(each -> requireReflexive(call, new Val.Data(each.content())));
-        } else if (value.datum() instanceof Datum.Product product
-                && isWritten(call.machine(), call.files().selected(product.type(), "equals", EQUALS))
+        } else if (type != null && !type.isInterface() && !ClassFiles.isOfLibrary(type) && !type.isArray() && isWritten(call.machine(), call.files().selected(type, "equals", EQUALS))
                 && equal(call, value, value) != Literal.TRUE) {
-            throw call.refusal("a comparison that is true of one and the same "
-                    + product.type().getSimpleName()
+            throw call.refusal("a comparison that is true of one and the same " + type.getSimpleName()
                     + " without asking its equals, which is not seen to say so too; write an equals that is true of"
                     + " a value and itself");
         }
@@ -241,7 +238,9 @@ public final class Equality {
     private static Term ofObjects(Call call, Object left, Object right) {
         boolean identity =
                 call.files().selected(left.getClass(), "equals", EQUALS).getDeclaringClass() == Object.class;
-        if (identity) {
+        if (identity && call.target().kind == Target.Kind.CLAIM && !(left instanceof Class<?>)) {
+// it may stand for an object of which each process has its own
+throw identity(new Val.Live(left)); } if (identity) {
             return Literal.of(left == right);
         }
         if (left instanceof String) {
@@ -267,11 +266,7 @@ public final class Equality {
 
     private static Term options(Call call, Datum.Maybe a, Datum.Maybe b) {
         Term both = Terms.and(a.present(), b.present());
-        Val content = both == Literal.FALSE
-                ? Val.bool(Literal.FALSE)
-                : call.guarded(
-                        both, inner -> Val.bool(nullSafe(inner, new Val.Data(a.content()), new Val.Data(b.content()))));
-        Term same = content == null ? Literal.FALSE : call.term(content, Sort.BOOL);
+        Term same = where(call, both, inner -> nullSafe(inner, new Val.Data(a.content()), new Val.Data(b.content())));
         return Terms.and(Terms.eq(a.present(), b.present()), Terms.or(Terms.not(a.present()), same));
     }
 

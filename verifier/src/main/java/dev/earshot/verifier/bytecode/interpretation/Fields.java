@@ -84,7 +84,7 @@ final class Fields {
             throw new Unreadable(
                     "the static field " + instruction.name + " is not final, so it is no constant", instruction.name);
         }
-        step.machine().reproducible.requireInitialised(field.getDeclaringClass());
+        ClassFiles.initialise(field.getDeclaringClass()); step.machine().reproducible.requireInitialised(field.getDeclaringClass());
         Val value = step.machine().constants.read(field, null);
         if (value instanceof Val.Live && ClassFiles.isOfJdk(field.getDeclaringClass())) {
             throw Suggestions.unknown(field.getDeclaringClass(), instruction.name);
@@ -159,7 +159,7 @@ final class Fields {
                     field.getName());
         }
         Val value = machine.constants.read(field, object);
-        boolean ofRound = object instanceof Round<?> && !(value instanceof Val.Process);
+        if (value instanceof Val.Process && machine.target.kind == Target.Kind.CLAIM) { throw new Unreadable("a claim reaches a process through its round; move this method to the process"); } boolean ofRound = object instanceof Round<?> && !(value instanceof Val.Process);
         if (ofRound && machine.roundsReadFields && !machine.model.parameters().isEmpty()) {
             throw new Unreadable(
                     "field " + field.getName() + " of round "

@@ -215,12 +215,12 @@ public final class Lambdas {
         if (result == null || produced.getSort() == Type.VOID || wanted.getSort() == Type.VOID) {
             return Val.Poison.WORD;
         }
-        return result instanceof Val.Poison ? result : call.adapted(result, produced, wanted);
+        Val adapted = call.adapted(result, produced, wanted); return produced.equals(wanted) ? adapted : cast(call, adapted, wanted, handle.caller());
     }
 
-    /** The argument as an instance of what the lambda was declared for. */
+    /** The argument or result as an instance of what the lambda was declared for. */
     private static Val cast(Call call, Val value, Type type, Class<?> caller) {
-        return type.getSort() == Type.OBJECT
+        return type.getSort() >= Type.ARRAY
                 ? Casts.cast(call, value, ClassFiles.load(type.getInternalName(), caller))
                 : value;
     }

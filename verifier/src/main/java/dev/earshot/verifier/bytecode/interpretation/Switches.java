@@ -118,7 +118,7 @@ public final class Switches {
         }
         if (target.datum() instanceof Datum.Atom atom
                 && atom.type().isEnum()
-                && labels.length == atom.type().getEnumConstants().length) {
+                && Arrays.stream(labels).filter(String.class::isInstance).distinct().count() == atom.type().getEnumConstants().length) {
             return Literal.FALSE;
         }
         return Terms.and(set, open);

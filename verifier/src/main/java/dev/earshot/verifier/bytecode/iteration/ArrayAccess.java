@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.iteration;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Casts;
@@ -88,7 +89,7 @@ final class ArrayAccess {
     }
 
     static Val constantsOf(Call call, Class<?> type) {
-        Datum.Keyed all = Keys.empty(type.arrayType());
+        ClassFiles.initialise(type); Datum.Keyed all = Keys.empty(type.arrayType());
         for (Object constant : type.getEnumConstants()) {
             all = Keys.add(all, call.datum(call.machine().constants.of(constant)));
         }

@@ -44,13 +44,17 @@ final class Containers {
                 && !Intervals.isNatural(Intervals.length(call.term(0, Sort.INT)))) {
             call.require(Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the capacity is not negative");
         }
-        if (taken.equals("java.lang.Class")) {
-            call.nonNull(0);
+        if (taken.equals("java.lang.Class")) { return noneOf(call, type);
         }
         return taken.startsWith("java.util.") ? copy(call, type, call.nonNull(0)) : empty(call, type);
     }
 
-    private static Val empty(Call call, Class<?> type) {
+    /** An empty EnumSet or EnumMap, which knows the type of its keys. */
+private static Val noneOf(Call call, Class<?> type) { Datum any = Store.keyed(call, constants(call)).value(); return Store.allocate(call, Keys.over(Keys.empty(type), Keys.pattern(any, Keys.NOTHING))); }
+
+private static Val constants(Call call) { if (call.as(Val.Live.class, 0).object() instanceof Class<?> type && type.isEnum()) { return ArrayAccess.constantsOf(call, type); } throw Models.unsupported(call); }
+
+private static Val empty(Call call, Class<?> type) {
         return List.class.isAssignableFrom(type)
                 ? Store.allocate(call, type, new Val.Sequence(List.of()))
                 : Store.allocate(call, Keys.empty(type));
@@ -92,19 +96,11 @@ final class Containers {
             case "of", "emptyList", "emptySet", "emptyMap", "singleton", "singletonList", "singletonMap" ->
                 owner == EnumSet.class && method.isVarArgs() ? null : call -> listed(call, method);
             case "copyOf" -> call -> frozen(call, copy(call, result, call.nonNull(0)));
-            case "allOf" ->
-                call -> {
-                    if (!(call.nonNull(0) instanceof Val.Live live
-                            && live.object() instanceof Class<?> type
-                            && type.isEnum())) {
-                        throw Models.unsupported(call);
-                    }
-                    return copy(call, result, ArrayAccess.constantsOf(call, type));
-                };
+            case "allOf" -> call -> copy(call, result, constants(call));
             case "addAll" -> call -> Models.call(call, "addElements", call.argument(0), call.nonNull(1));
             case "swap" -> call -> Models.call(call, CollectionsModel.class, "swap", call.arguments());
             case "disjoint" -> Containers::disjoint;
-            case "noneOf" -> call -> empty(call.with(List.of(call.nonNull(0))), result);
+            case "noneOf" -> call -> noneOf(call, result);
             case "unmodifiableList", "unmodifiableSet", "unmodifiableMap" -> Containers::unmodifiable;
             case "nCopies" ->
                 call -> {

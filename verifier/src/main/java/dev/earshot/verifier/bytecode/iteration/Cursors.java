@@ -69,7 +69,7 @@ final class Cursors {
 
     /** A method of an iterator. */
     static Val operate(Call call) {
-        return call.name().equals("hasNext") ? hasNext(call) : next(call);
+        return switch (call.name()) { case "hasNext" -> hasNext(call); case "next" -> next(call); default -> throw Models.unsupported(call); };
     }
 
     private static Val hasNext(Call call) {

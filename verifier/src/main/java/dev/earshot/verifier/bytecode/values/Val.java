@@ -115,7 +115,11 @@ public sealed interface Val {
     record Process(Term pid, View view) implements Val {}
 
     /** An object that exists: a round, a specification, a constant. Its final fields are constants. */
-    record Live(Object object) implements Val {}
+    record Live(Object object) implements Val {
+/** By identity, since the author's {@code equals} may ignore fields. */
+@Override public boolean equals(Object other) { return other instanceof Live it && (object instanceof String ? object.equals(it.object) : object == it.object); }
+
+@Override public int hashCode() { return object.getClass().getName().hashCode(); } }
 
     /** The table behind a switch on an enum: by the ordinal of the constant, the case. */
     record SwitchTable(int[] cases) implements Val {}
