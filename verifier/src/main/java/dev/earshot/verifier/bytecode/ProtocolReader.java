@@ -131,20 +131,13 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private void requireSameConstants(Part part) {
         Object sample = part.in(host.process());
         Object other = part.in(protocol.make());
-        for (Class<?> c = part.type(); c != RoundProcess.class; c = c.getSuperclass()) {
-            for (Field field : c.getDeclaredFields()) {
-                int modifiers = field.getModifiers();
-                if (Modifier.isFinal(modifiers)
-                        && !Modifier.isStatic(modifiers)
-                        && !field.isSynthetic()
-                        && !isVariable(field)) {
-                    Object one = Constants.value(field, sample);
-                    Object two = Constants.value(field, other);
-                    if (!Constants.areSame(one, two)
-                            && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
-                        throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and "
-                                + two + " in the next; processes are alike, so constants are the same at all of them");
-                    }
+        for (Field field : Model.fields(part.type())) {
+            if (Modifier.isFinal(field.getModifiers()) && !field.isSynthetic() && !isVariable(field)) {
+                Object one = Constants.value(field, sample);
+                Object two = Constants.value(field, other);
+                if (!Constants.areSame(one, two) && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
+                    throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and " + two
+                            + " in the next; processes are alike, so constants are the same at all of them");
                 }
             }
         }

@@ -6,9 +6,12 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What loaded classes declare, each class looked at once. */
 final class Members {
@@ -27,7 +30,8 @@ final class Members {
 
     Optional<Method> method(Class<?> type, Key key) {
         return Optional.ofNullable(
-                methods.computeIfAbsent(type, Members::declaredMethods).get(key));
+                methods.computeIfAbsent(type, it -> declared(it, it::getDeclaredMethods, Members::key))
+                        .get(key));
     }
 
     /** The method, unless it is private or static. */
@@ -36,37 +40,21 @@ final class Members {
     }
 
     Optional<Field> field(Class<?> type, Key key) {
-        return Optional.ofNullable(
-                fields.computeIfAbsent(type, Members::declaredFields).get(key));
+        return Optional.ofNullable(fields.computeIfAbsent(type, it -> declared(it, it::getDeclaredFields, Members::key))
+                .get(key));
     }
 
-    private static Map<Key, Method> declaredMethods(Class<?> type) {
+    private static Key key(Field field) {
+        return new Key(field.getName(), field.getType().descriptorString());
+    }
+
+    private static <M> Map<Key, M> declared(Class<?> type, Supplier<M[]> members, Function<M, Key> key) {
         try {
-            Map<Key, Method> declared = new LinkedHashMap<>();
-            for (Method method : type.getDeclaredMethods()) {
-                declared.put(key(method), method);
-            }
-            return declared;
+            return Stream.of(members.get()).collect(Collectors.toMap(key, member -> member));
         } catch (LinkageError e) {
-            throw missing(type, e);
+            throw new Unresolved("class " + type.getName() + " needs a class that cannot be loaded (" + e.getMessage()
+                    + "); put it on the class path");
         }
-    }
-
-    private static Map<Key, Field> declaredFields(Class<?> type) {
-        try {
-            Map<Key, Field> declared = new LinkedHashMap<>();
-            for (Field field : type.getDeclaredFields()) {
-                declared.put(new Key(field.getName(), field.getType().descriptorString()), field);
-            }
-            return declared;
-        } catch (LinkageError e) {
-            throw missing(type, e);
-        }
-    }
-
-    private static Unresolved missing(Class<?> type, LinkageError e) {
-        return new Unresolved("class " + type.getName() + " needs a class that cannot be loaded (" + e.getMessage()
-                + "); put it on the class path");
     }
 
     static boolean isPrivate(Member member) {

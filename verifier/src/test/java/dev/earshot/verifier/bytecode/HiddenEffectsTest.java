@@ -55,7 +55,13 @@ class HiddenEffectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Objects.equals(new Rash(1), null);", "List<Integer> all = new ArrayList<>(); assert all.add(1); all.get(0);", "Function<int[], Integer> f = a -> 1; ((Function) f).apply(1);", "Wide wide = Hidden::one; wide.get();"})
+    @ValueSource(
+            strings = {
+                "Objects.equals(new Rash(1), null);",
+                "List<Integer> all = new ArrayList<>(); assert all.add(1); all.get(0);",
+                "Function<int[], Integer> f = a -> 1; ((Function) f).apply(1);",
+                "Wide wide = Hidden::one; wide.get();"
+            })
     void code_that_can_throw_has_an_obligation(String update) throws Exception {
         var system = Reader.create().read(compiled(update, "true")).orElseThrow();
 
@@ -65,11 +71,13 @@ class HiddenEffectsTest {
     @ParameterizedTest
     @ValueSource(strings = {"p.step.flag() == q.step.flag()", "p.step.equals(q.step)"})
     void a_claim_does_not_take_the_rounds_of_two_processes_for_one(String claim) throws Exception {
-        assertThat(Reader.create().read(compiled("", claim)).refusals()).anyMatch(it -> it.message().matches(".*(through its round|its identity).*"));
+        assertThat(Reader.create().read(compiled("", claim)).refusals())
+                .anyMatch(it -> it.message().matches(".*(through its round|its identity).*"));
     }
 
     private Protocol<?> compiled(String update, String claim) throws Exception {
-        Path source = Files.writeString(folder.resolve("Hidden.java"), SOURCE.replace("UPDATE", update).replace("CLAIM", claim));
+        Path source = Files.writeString(
+                folder.resolve("Hidden.java"), SOURCE.replace("UPDATE", update).replace("CLAIM", claim));
         return Protocol.of(Compilers.javac(List.of(source), folder, "-nowarn").loadClass("Hidden"), Map.of());
     }
 }

@@ -66,7 +66,7 @@ public final class ClassFiles {
 
         /** Its first line, without a caller. */
         public Site start() {
-            return new Site(null, this, Lines.first(method));
+            return new Lines(this).site(0, null);
         }
 
         public CodePlace at(int line) {

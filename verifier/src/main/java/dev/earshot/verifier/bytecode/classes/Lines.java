@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The lines of the instructions of a method.
@@ -37,16 +36,6 @@ public final class Lines {
         Map<AbstractInsnNode, Site> sites = new LinkedHashMap<>();
         code.method().instructions.forEach(each -> sites.put(each, lines.site(sites.size(), caller)));
         return sites;
-    }
-
-    /** The first line of the method; 0 if it has none. */
-    public static int first(MethodNode method) {
-        for (AbstractInsnNode instruction : method.instructions) {
-            if (instruction instanceof LineNumberNode node) {
-                return node.line;
-            }
-        }
-        return 0;
     }
 
     /** The site of the instruction, when called from the given site. */

@@ -1,8 +1,9 @@
 package dev.earshot.verifier.bytecode.flow;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,25 +36,19 @@ public final class Region {
         order.forEach(this::relate);
     }
 
-    private static List<FlowNode> sorted(FlowNode entry) {
-        List<FlowNode> postorder = new ArrayList<>();
-        visit(entry, new HashSet<>(), postorder);
-        Collections.reverse(postorder);
-        return List.copyOf(postorder);
-    }
-
     /** Depth first, without recursion: methods can have thousands of blocks in a row. */
-    private static void visit(FlowNode entry, Set<FlowNode> seen, List<FlowNode> postorder) {
+    private static List<FlowNode> sorted(FlowNode entry) {
+        Set<FlowNode> seen = new HashSet<>(Set.of(entry));
+        Deque<FlowNode> order = new ArrayDeque<>();
         List<FlowNode> path = new ArrayList<>(List.of(entry));
         List<Integer> next = new ArrayList<>(List.of(0));
-        seen.add(entry);
         while (!path.isEmpty()) {
             int top = path.size() - 1;
             FlowNode node = path.get(top);
             // later branches first, so that in the reversed order the text's order is kept
             int index = node.branches.size() - 1 - next.get(top);
             if (index < 0) {
-                postorder.add(node);
+                order.push(node);
                 path.remove(top);
                 next.remove(top);
                 continue;
@@ -65,6 +60,7 @@ public final class Region {
                 next.add(0);
             }
         }
+        return List.copyOf(order);
     }
 
     /**

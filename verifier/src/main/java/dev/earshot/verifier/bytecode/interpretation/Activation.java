@@ -30,7 +30,6 @@ import java.util.function.UnaryOperator;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -165,8 +164,7 @@ final class Activation {
             } else {
                 StackFrame own = frame.copy();
                 frames.put(node, own);
-                decisions.executed(
-                        node, node.kind == FlowNode.Kind.LOOP ? loop(node, own, at, frames) : block(node, own, at));
+                decisions.executed(node, node.kind == FlowNode.Kind.LOOP ? loop(node, own, at) : block(node, own, at));
             }
         }
         return new Outcome(ends, reached);
@@ -192,13 +190,11 @@ final class Activation {
                 arrivals.stream().map(after).toList(), slot -> choice.apply(from -> slot.apply(after.apply(from))));
     }
 
-    private List<BranchTree.Branch> loop(FlowNode node, StackFrame frame, Path path, Map<FlowNode, StackFrame> frames) {
+    private List<BranchTree.Branch> loop(FlowNode node, StackFrame frame, Path path) {
         Map<FlowNode, StackFrame> byExit = new HashMap<>();
         List<BranchTree.Branch> branches = new ArrayList<>();
         try {
-            List<Loop.Exit> exits =
-                    isSwitch(node) ? Restarts.read(this, node, frame, path) : Loop.read(this, node, frame, path);
-            for (Loop.Exit exit : exits) {
+            for (Loop.Exit exit : Loop.read(this, node, frame, path)) {
                 byExit.put(exit.to(), exit.frame());
                 branches.add(new BranchTree.Branch(exit.condition(), exit.to()));
             }
@@ -212,17 +208,6 @@ final class Activation {
         }
         afterLoops.put(node, byExit);
         return branches;
-    }
-
-    /** Whether the loop is one that a compiler made of a switch. */
-    private boolean isSwitch(FlowNode node) {
-        for (int i = node.first; i < node.last; i++) {
-            if (instructions[i] instanceof InvokeDynamicInsnNode call
-                    && call.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps")) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void thrown(FlowNode node, Path path) {

@@ -1,7 +1,5 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import java.math.BigInteger;
-import java.util.Objects;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
@@ -18,9 +16,11 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
+import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.objectweb.asm.Type;
 
@@ -205,7 +205,11 @@ public record Call(
         if (box instanceof Val.Poison || box instanceof Val.Cases) {
             return box;
         }
-        if (box.datum() instanceof Datum.Atom atom && (atom.type() == BigInteger.class || atom.type() == Long.class && primitive != long.class)) { throw refusal(Describe.kind(box) + " is narrowed by a cast that is not checked; leave the cast out"); } Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
+        if (box.datum() instanceof Datum.Atom atom
+                && (atom.type() == BigInteger.class || atom.type() == Long.class && primitive != long.class)) {
+            throw refusal(Describe.kind(box) + " is narrowed by a cast that is not checked; leave the cast out");
+        }
+        Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
         return Val.of(term(box, sort), primitive);
     }
 
@@ -218,7 +222,9 @@ public record Call(
         }
         if (isPrimitive && wantsPrimitive) {
             Val declared = Convert.toDeclared(value, from);
-            return !from.equals(to) && Convert.primitive(to) == long.class ? Val.of(Convert.integer(declared), long.class) : declared;
+            return !from.equals(to) && Convert.primitive(to) == long.class
+                    ? Val.of(Convert.integer(declared), long.class)
+                    : declared;
         }
         if (isPrimitive) {
             return Convert.boxed(value, from);

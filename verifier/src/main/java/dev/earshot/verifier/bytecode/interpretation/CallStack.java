@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayDeque;
@@ -82,17 +83,8 @@ final class CallStack {
 
     /** The record classes in the datum, nested as they are there. */
     private static List<?> shape(Datum datum) {
-        if (datum instanceof Datum.Product product) {
-            return List.of(
-                    product.type(),
-                    product.components().stream().map(CallStack::shape).toList());
-        }
-        if (datum instanceof Datum.Choice choice) {
-            return choice.cases().stream().map(each -> shape(each.content())).toList();
-        }
-        if (datum instanceof Datum.Maybe maybe) {
-            return maybe.optional() ? List.of(shape(maybe.content())) : shape(maybe.content());
-        }
-        return datum instanceof Datum.Table table ? shape(table.content()) : List.of();
+        List<?> parts =
+                Datums.parts(Datum.target(datum)).stream().map(CallStack::shape).toList();
+        return Datum.target(datum) instanceof Datum.Product product ? List.of(product.type(), parts) : parts;
     }
 }

@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -8,6 +7,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -19,7 +19,8 @@ import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional; import java.util.stream.Collector;
+import java.util.Optional;
+import java.util.stream.Collector;
 
 /** Casts and {@code instanceof}. */
 public final class Casts {
@@ -76,9 +77,13 @@ public final class Casts {
     }
 
     /** Whether it is the function that is read in place of one of the JDK's collectors. */
-public static boolean isCollector(Val value) { return value instanceof Val.Lambda lambda && lambda.handle().caller() == CollectorsModel.class && lambda.shape().instantiated().startsWith("(Ljava/util/stream/Stream;)"); }
+    public static boolean isCollector(Val value) {
+        return value instanceof Val.Lambda lambda
+                && lambda.handle().caller() == CollectorsModel.class
+                && lambda.shape().instantiated().startsWith("(Ljava/util/stream/Stream;)");
+    }
 
-/** Whether it is an object of one of the author's classes that is no record. */
+    /** Whether it is an object of one of the author's classes that is no record. */
     public static boolean isHelper(Val value) {
         return helper(value) != null;
     }
@@ -99,7 +104,10 @@ public static boolean isCollector(Val value) { return value instanceof Val.Lambd
         if (isHelper(value)) {
             return null;
         }
-        if (isCollector(value)) { return Collector.class; } if (value == Val.Given.OUTBOX) {
+        if (isCollector(value)) {
+            return Collector.class;
+        }
+        if (value == Val.Given.OUTBOX) {
             return Outbox.class;
         }
         if (value instanceof Val.Cell cell) {

@@ -52,32 +52,28 @@ public final class Constants {
 
     /** What the field holds; the object is null for a static field. */
     public Val read(Field field, Object object) {
-        return read(field, object, value -> {
-            if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$") && value instanceof int[] table) {
-                return new Val.SwitchTable(table);
-            }
-            Val result = of(value);
-            boolean primitive = field.getType().isPrimitive() && Numbers.term(result) != null;
-            return primitive ? Val.of(Numbers.term(result), width(field.getType())) : result;
-        });
+        Object value = value(field, object);
+        if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$") && value instanceof int[] table) {
+            return new Val.SwitchTable(table);
+        }
+        return unboxed(of(value), field.getType());
+    }
+
+    /** The value out of its box, if the type is primitive. */
+    static Val unboxed(Val value, Class<?> type) {
+        return type.isPrimitive() && Numbers.term(value) != null ? Val.of(Numbers.term(value), width(type)) : value;
     }
 
     /** The live object in the field. */
     public static Object value(Field field, Object object) {
-        return read(field, object, value -> value);
-    }
-
-    private static <T> T read(Field field, Object object, java.util.function.Function<Object, T> conversion) {
         try {
             field.setAccessible(true);
-            return conversion.apply(field.get(object));
+            return field.get(object);
         } catch (IllegalAccessException | RuntimeException e) {
-            throw e instanceof Unreadable problem
-                    ? problem
-                    : new Unreadable(
-                            "field " + field.getName()
-                                    + " cannot be read by reflection; open its package to dev.earshot.verifier",
-                            field.getName());
+            throw new Unreadable(
+                    "field " + field.getName()
+                            + " cannot be read by reflection; open its package to dev.earshot.verifier",
+                    field.getName());
         }
     }
 
@@ -176,13 +172,12 @@ public final class Constants {
 
     /** The object as data; null if it is none. */
     private Datum datum(Object object) {
-        if (object == null) {
-            return null;
-        }
         if (object instanceof Integer || object instanceof Long || object instanceof Short || object instanceof Byte) {
             return new Datum.Atom(Terms.integer(((Number) object).longValue()), object.getClass());
         }
-        if (object instanceof BigInteger number && object.getClass() == BigInteger.class) {
+        if (object instanceof BigInteger number
+                && object.getClass() == BigInteger.class
+                && number.bitLength() < Long.SIZE) {
             return new Datum.Atom(Terms.integer(number.longValueExact()), BigInteger.class);
         }
         if (object instanceof Boolean truth) {
@@ -224,7 +219,7 @@ public final class Constants {
         if (object instanceof Float || object instanceof Double) {
             throw Instructions.floating();
         }
-        if (Library.isImmutable(object.getClass())) {
+        if (object != null && Library.isImmutable(object.getClass())) {
             return keyed(object, Datum.Origin.of(object.getClass()).family(), Set.of(Datum.Origin.FOREIGN));
         }
         return object instanceof Record record ? product(record) : null;
@@ -239,8 +234,7 @@ public final class Constants {
             if (datum == null) {
                 return null;
             }
-            boolean primitive = type.erasure(i).isPrimitive() && datum instanceof Datum.Atom;
-            components.add(primitive ? new Datum.Atom(((Datum.Atom) datum).term(), width(type.erasure(i))) : datum);
+            components.add(unboxed(new Val.Data(datum), type.erasure(i)).datum());
         }
         try {
             if (machine.model != null && Inside.writes(machine.model.protocol, record.getClass())) {

@@ -12,13 +12,9 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -141,18 +137,5 @@ public final class Construction {
     static Val zero(Class<?> type) {
         Term zero = type == boolean.class ? Literal.FALSE : Terms.integer(0);
         return type.isPrimitive() ? Val.of(zero, Constants.width(type)) : Val.Data.NULL;
-    }
-
-    /** The fields of a process before its constructor runs. */
-    static Map<Object, Val> blank(Class<?> process) {
-        Map<Object, Val> heap = new LinkedHashMap<>();
-        for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
-            for (Field field : c.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())) {
-                    heap.put(field, zero(field.getType()));
-                }
-            }
-        }
-        return heap;
     }
 }

@@ -98,7 +98,9 @@ public final class Equality {
         if (other instanceof Val.Poison || other instanceof Val.Clash) {
             throw new Unreadable(other instanceof Val.Clash clash ? clash.message() : "a value after an error");
         }
-        return other.isSet() == Literal.FALSE ? Literal.FALSE : Terms.and(other.isSet(), builtIn(call, receiver, other.target()));
+        return other.isSet() == Literal.FALSE
+                ? Literal.FALSE
+                : Terms.and(other.isSet(), builtIn(call, receiver, other.target()));
     }
 
     /** Whether the method was written by an author, and not by the JDK, the library, or the compiler for a record. */
@@ -127,20 +129,34 @@ public final class Equality {
         Term first = a.isSet();
         Term second = b.isSet();
         Term both = Terms.and(first, second);
-        Term same = where(call, both, inner -> { requireReflexive(inner, Casts.isHelper(a.target()) ? new Val.Data(inner.datum(a.target())) : a.target()); return equal(inner, a.target(), b.target()); });
-Term onlyFirst = a.target().datum() instanceof Datum.Keyed ? Literal.FALSE : Terms.and(first, Terms.not(second));
-Term equalsNull = where(call, onlyFirst, inner -> equal(inner, a.target(), Val.Data.NULL));
-return Terms.or(Terms.and(both, same), Terms.and(Terms.not(first), Terms.not(second)), Terms.and(onlyFirst, equalsNull)); }
+        Term same = where(call, both, inner -> {
+            requireReflexive(inner, Casts.isHelper(a.target()) ? new Val.Data(inner.datum(a.target())) : a.target());
+            return equal(inner, a.target(), b.target());
+        });
+        Term onlyFirst =
+                a.target().datum() instanceof Datum.Keyed ? Literal.FALSE : Terms.and(first, Terms.not(second));
+        Term equalsNull = where(call, onlyFirst, inner -> equal(inner, a.target(), Val.Data.NULL));
+        return Terms.or(
+                Terms.and(both, same),
+                Terms.and(Terms.not(first), Terms.not(second)),
+                Terms.and(onlyFirst, equalsNull));
+    }
 
-/** The test, run where the guard holds; false if it never returns there. */
-private static Term where(Call call, Term guard, Function<Call, Term> test) {
-Val result = guard == Literal.FALSE ? null : call.guarded(guard, inner -> Val.bool(test.apply(inner)));
-return result == null ? Literal.FALSE : call.term(result, Sort.BOOL); }
+    /** The test, run where the guard holds; false if it never returns there. */
+    private static Term where(Call call, Term guard, Function<Call, Term> test) {
+        Val result = guard == Literal.FALSE ? null : call.guarded(guard, inner -> Val.bool(test.apply(inner)));
+        return result == null ? Literal.FALSE : call.term(result, Sort.BOOL);
+    }
 
-    private static void requireReflexive(Call call, Val value) { Class<?> type = Casts.known(call.machine(), value);
+    private static void requireReflexive(Call call, Val value) {
+        Class<?> type = Casts.known(call.machine(), value);
         if (value.datum() instanceof Datum.Choice choice) {
             choice.cases().forEach(each -> requireReflexive(call, new Val.Data(each.content())));
-        } else if (type != null && !type.isInterface() && !ClassFiles.isOfLibrary(type) && !type.isArray() && isWritten(call.machine(), call.files().selected(type, "equals", EQUALS))
+        } else if (type != null
+                && !type.isInterface()
+                && !ClassFiles.isOfLibrary(type)
+                && !type.isArray()
+                && isWritten(call.machine(), call.files().selected(type, "equals", EQUALS))
                 && equal(call, value, value) != Literal.TRUE) {
             throw call.refusal("a comparison that is true of one and the same " + type.getSimpleName()
                     + " without asking its equals, which is not seen to say so too; write an equals that is true of"
@@ -239,8 +255,10 @@ return result == null ? Literal.FALSE : call.term(result, Sort.BOOL); }
         boolean identity =
                 call.files().selected(left.getClass(), "equals", EQUALS).getDeclaringClass() == Object.class;
         if (identity && call.target().kind == Target.Kind.CLAIM && !(left instanceof Class<?>)) {
-// it may stand for an object of which each process has its own
-throw identity(new Val.Live(left)); } if (identity) {
+            // it may stand for an object of which each process has its own
+            throw identity(new Val.Live(left));
+        }
+        if (identity) {
             return Literal.of(left == right);
         }
         if (left instanceof String) {

@@ -20,6 +20,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -84,7 +85,8 @@ final class Fields {
             throw new Unreadable(
                     "the static field " + instruction.name + " is not final, so it is no constant", instruction.name);
         }
-        ClassFiles.initialise(field.getDeclaringClass()); step.machine().reproducible.requireInitialised(field.getDeclaringClass());
+        ClassFiles.initialise(field.getDeclaringClass());
+        step.machine().reproducible.requireInitialised(field.getDeclaringClass());
         Val value = step.machine().constants.read(field, null);
         if (value instanceof Val.Live && ClassFiles.isOfJdk(field.getDeclaringClass())) {
             throw Suggestions.unknown(field.getDeclaringClass(), instruction.name);
@@ -143,7 +145,7 @@ final class Fields {
             return live(machine, live.object(), field);
         }
         if (target.datum() instanceof Datum.Product product) {
-            return component(product, instruction.name);
+            return component(product, field);
         }
         if (target.datum() instanceof Datum.Atom atom && atom.type().isEnum()) {
             return ofConstants(machine, atom, field);
@@ -159,7 +161,10 @@ final class Fields {
                     field.getName());
         }
         Val value = machine.constants.read(field, object);
-        if (value instanceof Val.Process && machine.target.kind == Target.Kind.CLAIM) { throw new Unreadable("a claim reaches a process through its round; move this method to the process"); } boolean ofRound = object instanceof Round<?> && !(value instanceof Val.Process);
+        if (value instanceof Val.Process && machine.target.kind == Target.Kind.CLAIM) {
+            throw new Unreadable("a claim reaches a process through its round; move this method to the process");
+        }
+        boolean ofRound = object instanceof Round<?> && !(value instanceof Val.Process);
         if (ofRound && machine.roundsReadFields && !machine.model.parameters().isEmpty()) {
             throw new Unreadable(
                     "field " + field.getName() + " of round "
@@ -170,19 +175,12 @@ final class Fields {
         return value;
     }
 
-    static Val component(Datum.Product product, String name) {
-        RecordComponent[] components = product.type().getRecordComponents();
-        for (int i = 0; i < components.length; i++) {
-            if (components[i].getName().equals(name)) {
-                Datum datum = product.components().get(i);
-                boolean primitive =
-                        datum instanceof Datum.Atom && components[i].getType().isPrimitive();
-                return primitive
-                        ? Val.of(((Datum.Atom) datum).term(), Constants.width(components[i].getType()))
-                        : new Val.Data(datum);
-            }
-        }
-        throw new Unreadable("record " + product.type().getSimpleName() + " has no component " + name, name);
+    private static Val component(Datum.Product product, Field field) {
+        List<String> names = Stream.of(product.type().getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
+        Val value = new Val.Data(product.components().get(names.indexOf(field.getName())));
+        return Constants.unboxed(value, field.getType());
     }
 
     /** A final field of an enum value: of one constant or another. */
@@ -200,17 +198,14 @@ final class Fields {
 
     private static void write(Step step, Val object, FieldInsnNode instruction, Val value) {
         Machine machine = step.machine();
+        Val converted = Convert.toDeclared(value, Type.getType(instruction.desc));
         if (object instanceof Val.Allocated allocated) {
-            Val converted = Convert.toDeclared(value, Type.getType(instruction.desc));
             step.frame().heap.put(new OfAllocated(allocated.number(), instruction.name), converted);
             return;
         }
         if (Casts.isHelper(object.target())) {
             machine.iteration.access(
-                    step.call(
-                            instruction.name,
-                            instruction.desc,
-                            List.of(object, Convert.toDeclared(value, Type.getType(instruction.desc)))),
+                    step.call(instruction.name, instruction.desc, List.of(object, converted)),
                     field(step, instruction, false));
             return;
         }
@@ -220,27 +215,18 @@ final class Fields {
                             + "; only the fields of the process itself change",
                     instruction.name);
         }
-        switch (machine.target.kind) {
-            case SEND ->
-                throw new Unreadable(
-                        "send writes field " + instruction.name + "; send reads the state, only update changes it",
-                        instruction.name);
-            case OUTPUT ->
-                throw new Unreadable(
-                        "output() writes field " + instruction.name + "; only update changes the state",
-                        instruction.name);
-            case CLAIM ->
-                throw new Unreadable(
-                        "a claim writes field " + instruction.name + "; claims look at the state and change nothing",
-                        instruction.name);
-            default -> {}
+        String forbidden = switch (machine.target.kind) {
+            case SEND -> "send writes field %s; send reads the state, only update changes it";
+            case OUTPUT -> "output() writes field %s; only update changes the state";
+            case CLAIM -> "a claim writes field %s; claims look at the state and change nothing";
+            default ->
+                step.path().isInLambda()
+                        ? "a lambda that is applied to several elements writes field %s; compute a value first, then write"
+                        : null;
+        };
+        if (forbidden != null) {
+            throw new Unreadable(forbidden.formatted(instruction.name), instruction.name);
         }
-        if (step.path().isInLambda()) {
-            throw new Unreadable(
-                    "a lambda that is applied to several elements writes field " + instruction.name
-                            + "; compute a value first, then write",
-                    instruction.name);
-        }
-        machine.model.write(process, field(step, instruction, false), value, step.frame().heap);
+        machine.model.write(process, field(step, instruction, false), converted, step.frame().heap);
     }
 }

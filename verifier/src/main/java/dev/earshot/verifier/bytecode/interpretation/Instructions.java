@@ -1,7 +1,8 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import static dev.earshot.verifier.bytecode.values.Convert.integer;
+
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Gathering;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.StackFrame;
@@ -30,8 +31,6 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class Instructions {
     private static final String FLOATING = "floating-point arithmetic; compare integers instead, as in 3 * k > 2 * n";
     private static final String BITS = "bit arithmetic; what is decided for every n is linear: sums and comparisons";
-    static final String ARRAYS =
-            "a table of a switch is used in another way than compilers do; compile the class again";
 
     private Instructions() {}
 
@@ -133,8 +132,8 @@ public final class Instructions {
     }
 
     private static Val access(Step step, List<Val> operands) {
-        return operands.get(0) instanceof Val.SwitchTable && operands.size() == 2
-                ? Switches.element(operands.get(0), operands.get(1))
+        return operands.get(0) instanceof Val.SwitchTable table && operands.size() == 2
+                ? Switches.element(table, operands.get(1))
                 : step.machine().iteration.access(step.call("[", "", operands));
     }
 
@@ -160,20 +159,6 @@ public final class Instructions {
         } else {
             unreadable(step, opcode);
         }
-    }
-
-    private static Term integer(Val value) {
-        if (value instanceof Val.Gathered) {
-            throw Gathering.used();
-        }
-        Term term = Numbers.asInt(value);
-        if (term == null) {
-            throw new Unreadable(
-                    value instanceof Val.Cases
-                            ? "arithmetic on the result of compareTo, which is only good for its sign; compare it with 0"
-                            : "arithmetic on " + Describe.kind(value));
-        }
-        return term;
     }
 
     private static void arithmetic(Step step, int opcode) {
@@ -283,16 +268,13 @@ public final class Instructions {
 
     private static void unreadable(Step step, int opcode) {
         StackFrame frame = step.frame();
-        if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
-            List<Val> operands = frame.pop(2);
+        if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD || opcode == Opcodes.ARRAYLENGTH) {
+            List<Val> operands = frame.pop(opcode == Opcodes.ARRAYLENGTH ? 1 : 2);
             int size = opcode == Opcodes.LALOAD || opcode == Opcodes.DALOAD ? 2 : 1;
             step.push(size, operands, () -> access(step, operands));
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
             List<Val> operands = frame.pop(3);
             step.compute(1, operands, () -> access(step, operands));
-        } else if (opcode == Opcodes.ARRAYLENGTH) {
-            List<Val> operands = frame.pop(1);
-            step.push(1, operands, () -> access(step, operands));
         } else if (opcode == Opcodes.MONITORENTER || opcode == Opcodes.MONITOREXIT) {
             List<Val> operands = frame.pop(1);
             if (opcode == Opcodes.MONITORENTER) {

@@ -13,10 +13,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -140,22 +138,10 @@ public final class Lambdas {
 
     /** The method of the functional interface that is not one of every object and has no body. */
     public static Method functional(Class<?> functional) {
-        Set<Method> found = new LinkedHashSet<>();
-        for (Method method : functional.getMethods()) {
-            if (Modifier.isAbstract(method.getModifiers()) && !isOfEveryObject(method)) {
-                found.add(method);
-            }
-        }
-        if (found.size() != 1) {
-            throw new AssertionError(functional + " has the methods " + found + " without a body");
-        }
-        return found.iterator().next();
-    }
-
-    private static boolean isOfEveryObject(Method method) {
-        return Arrays.stream(Object.class.getMethods())
-                .anyMatch(other -> other.getName().equals(method.getName())
-                        && Arrays.equals(other.getParameterTypes(), method.getParameterTypes()));
+        return Arrays.stream(functional.getMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()) && !Equality.isEquals(method))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** What an object of the functional interface gives for the values, called as the library calls it. */
@@ -165,17 +151,13 @@ public final class Lambdas {
         if (target instanceof Val.Poison) {
             return target;
         }
-        if (!(target instanceof Val.Lambda) && !isObject(target)) {
+        if (!(target instanceof Val.Lambda || target instanceof Val.Live || target instanceof Val.Data)) {
             throw call.refusal("the function given to " + call.name() + " is " + Describe.kind(target));
         }
         Method method = functional(functional);
         List<Val> arguments = new ArrayList<>(List.of(target));
         arguments.addAll(values);
         return Invocations.ofObject(call.of(method.getName(), Type.getMethodDescriptor(method), arguments), functional);
-    }
-
-    private static boolean isObject(Val target) {
-        return target instanceof Val.Live || target instanceof Val.Data;
     }
 
     /**
@@ -215,7 +197,8 @@ public final class Lambdas {
         if (result == null || produced.getSort() == Type.VOID || wanted.getSort() == Type.VOID) {
             return Val.Poison.WORD;
         }
-        Val adapted = call.adapted(result, produced, wanted); return produced.equals(wanted) ? adapted : cast(call, adapted, wanted, handle.caller());
+        Val adapted = call.adapted(result, produced, wanted);
+        return produced.equals(wanted) ? adapted : cast(call, adapted, wanted, handle.caller());
     }
 
     /** The argument or result as an instance of what the lambda was declared for. */

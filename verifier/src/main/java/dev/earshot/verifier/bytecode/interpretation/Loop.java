@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -97,6 +98,13 @@ public final class Loop {
     /** The variable that holds the iterator, if the test is {@code hasNext()} and nothing else. */
     public Optional<Local> iterator() {
         return activation.asksFirst(node.loop) ? Optional.of(tested().get(0)) : Optional.empty();
+    }
+
+    /** Whether a compiler made it of a switch, where matching restarts at the next case if a guard fails. */
+    public boolean isSwitch() {
+        return IntStream.range(node.first, node.last)
+                .anyMatch(i -> activation.code.method().instructions.get(i) instanceof InvokeDynamicInsnNode call
+                        && call.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps"));
     }
 
     /** The local variables that the test reads. */

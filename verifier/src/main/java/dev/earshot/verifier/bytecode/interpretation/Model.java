@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What an algorithm is made of: state variables, parameters, constants, and a live process. */
 public final class Model {
@@ -248,12 +249,20 @@ public final class Model {
         return layout;
     }
 
+    /** The instance fields of a class of processes, the inherited ones last. */
+    public static List<Field> fields(Class<?> process) {
+        return Stream.<Class<?>>iterate(process, type -> type != RoundProcess.class, Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .toList();
+    }
+
     /** The state with which a constructor starts: Java's default field values. */
     public Map<Object, Val> blank() {
         Map<Object, Val> heap = new LinkedHashMap<>();
         whole.all()
-                .forEach(part -> Construction.blank(part.type())
-                        .forEach((field, zero) -> heap.put(PartField.key(part, (Field) field), zero)));
+                .forEach(part -> fields(part.type())
+                        .forEach(field -> heap.put(PartField.key(part, field), Construction.zero(field.getType()))));
         return heap;
     }
 
@@ -347,10 +356,7 @@ public final class Model {
         if (value instanceof Val.Gathered gathered) {
             return Gathering.as(gathered, type);
         }
-        if (type == boolean.class) {
-            return Convert.toDeclared(value, org.objectweb.asm.Type.BOOLEAN_TYPE);
-        }
-        if (type.isPrimitive()) {
+        if (type.isPrimitive() && type != boolean.class) {
             return Val.of(Convert.integer(value), Constants.width(type));
         }
         if (!(value instanceof Val.Data || value instanceof Val.Sequence || value.isReference())) {

@@ -157,8 +157,9 @@ public final class Ranges {
     private void keep(Machine machine, Path path, Site site, Class<?> type, Term result, List<Term> operands) {
         IntegerRange range = IntegerRange.ofType(type);
         Set<Term> leaves = new LinkedHashSet<>();
-        leaves(result, leaves);
-        operands.forEach(operand -> leaves(operand, leaves));
+        Set<Term> seen = new HashSet<>();
+        leaves(result, leaves, seen);
+        operands.forEach(operand -> leaves(operand, leaves, seen));
         leaves.addAll(surroundings(machine.target, path));
         Set<Term> given = new LinkedHashSet<>();
         operands.forEach(operand -> assume(operand, range, given));
@@ -260,10 +261,6 @@ public final class Ranges {
     }
 
     /** The leaves of sums, products and choices, except those that use a variable bound inside. */
-    private static void leaves(Term term, Set<Term> leaves) {
-        leaves(term, leaves, new HashSet<>());
-    }
-
     private static void leaves(Term term, Set<Term> leaves, Set<Term> seen) {
         if (term.sort() != Sort.INT || term instanceof Literal || !seen.add(term)) {
             return;

@@ -21,11 +21,8 @@ public final class Switches {
     private Switches() {}
 
     /** An element of a table that a compiler made: {@code $SwitchMap$…[e.ordinal()]}. */
-    static Val element(Val array, Val index) {
-        if (!(array instanceof Val.SwitchTable known)) {
-            throw new Unreadable(Instructions.ARRAYS, "[");
-        }
-        int[] table = known.cases();
+    static Val element(Val.SwitchTable array, Val index) {
+        int[] table = array.cases();
         if (index instanceof Val.Cases cases) {
             Map<Long, Term> byValue = new LinkedHashMap<>();
             for (Val.Case each : cases.cases()) {
@@ -38,7 +35,7 @@ public final class Switches {
         if (Numbers.term(index) instanceof Literal literal) {
             return Val.integer(table[(int) literal.value()]);
         }
-        throw new Unreadable(Instructions.ARRAYS);
+        throw new Unreadable("a table of a switch is used in another way than compilers do; compile the class again");
     }
 
     /** The ordinal of an enum value: one case for each constant that it can be. */
@@ -50,9 +47,7 @@ public final class Switches {
             if (guard == Literal.TRUE) {
                 return Val.integer(i);
             }
-            if (guard != Literal.FALSE) {
-                cases.add(new Val.Case(guard, i));
-            }
+            cases.add(new Val.Case(guard, i));
         }
         return new Val.Cases(cases, false);
     }
@@ -64,24 +59,15 @@ public final class Switches {
     static Val select(Step step, Val selector, Val restart, Object[] labels) {
         Term none = selector.isSet();
         Term open = Literal.TRUE;
-        Map<Long, Term> byIndex = new LinkedHashMap<>();
-        if (none != Literal.TRUE) {
-            byIndex.put(-1L, Terms.not(none));
-        }
+        List<Val.Case> cases = new ArrayList<>(List.of(new Val.Case(Terms.not(none), -1)));
         Val target = selector.target();
         for (int i = 0; i < labels.length; i++) {
             Term considered = Numbers.test(restart, IntComparison.LE, i);
             Term fits = Terms.and(none, considered, fits(step, target, labels[i]));
-            byIndex.put((long) i, Terms.and(open, fits));
+            cases.add(new Val.Case(Terms.and(open, fits), i));
             open = Terms.and(open, Terms.not(fits));
         }
-        byIndex.put((long) labels.length, complete(target, labels, restart, open, none));
-        List<Val.Case> cases = new ArrayList<>();
-        byIndex.forEach((index, guard) -> {
-            if (guard != Literal.FALSE) {
-                cases.add(new Val.Case(guard, index));
-            }
-        });
+        cases.add(new Val.Case(complete(target, labels, restart, open, none), labels.length));
         return new Val.Cases(cases, false);
     }
 
@@ -118,7 +104,11 @@ public final class Switches {
         }
         if (target.datum() instanceof Datum.Atom atom
                 && atom.type().isEnum()
-                && Arrays.stream(labels).filter(String.class::isInstance).distinct().count() == atom.type().getEnumConstants().length) {
+                && Arrays.stream(labels)
+                                .filter(String.class::isInstance)
+                                .distinct()
+                                .count()
+                        == atom.type().getEnumConstants().length) {
             return Literal.FALSE;
         }
         return Terms.and(set, open);

@@ -131,9 +131,12 @@ public final class Target {
 
     void require(Definedness.Kind of, Term holds, String what, Path path, Site at, boolean exact) {
         Term open = path.imply(holds);
-Term unasserted = Rewriting.substitute(open, ASSERTIONS_OFF, Literal.TRUE);
-Term condition = unasserted == open ? open : Terms.and(asserting(open), unasserted);
-if (condition == Literal.TRUE || defined.stream().anyMatch(known -> known.condition() == condition)) { return; } Site site = at.visible();
+        Term unasserted = Rewriting.substitute(open, ASSERTIONS_OFF, Literal.TRUE);
+        Term condition = unasserted == open ? open : Terms.and(asserting(open), unasserted);
+        if (condition == Literal.TRUE || defined.stream().anyMatch(known -> known.condition() == condition)) {
+            return;
+        }
+        Site site = at.visible();
         defined.add(new Definedness(
                 of,
                 site.place(),

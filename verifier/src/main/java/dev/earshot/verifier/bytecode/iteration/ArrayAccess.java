@@ -89,7 +89,8 @@ final class ArrayAccess {
     }
 
     static Val constantsOf(Call call, Class<?> type) {
-        ClassFiles.initialise(type); Datum.Keyed all = Keys.empty(type.arrayType());
+        ClassFiles.initialise(type);
+        Datum.Keyed all = Keys.empty(type.arrayType());
         for (Object constant : type.getEnumConstants()) {
             all = Keys.add(all, call.datum(call.machine().constants.of(constant)));
         }

@@ -44,17 +44,26 @@ final class Containers {
                 && !Intervals.isNatural(Intervals.length(call.term(0, Sort.INT)))) {
             call.require(Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the capacity is not negative");
         }
-        if (taken.equals("java.lang.Class")) { return noneOf(call, type);
+        if (taken.equals("java.lang.Class")) {
+            return noneOf(call, type);
         }
         return taken.startsWith("java.util.") ? copy(call, type, call.nonNull(0)) : empty(call, type);
     }
 
     /** An empty EnumSet or EnumMap, which knows the type of its keys. */
-private static Val noneOf(Call call, Class<?> type) { Datum any = Store.keyed(call, constants(call)).value(); return Store.allocate(call, Keys.over(Keys.empty(type), Keys.pattern(any, Keys.NOTHING))); }
+    private static Val noneOf(Call call, Class<?> type) {
+        Datum any = Store.keyed(call, constants(call)).value();
+        return Store.allocate(call, Keys.over(Keys.empty(type), Keys.pattern(any, Keys.NOTHING)));
+    }
 
-private static Val constants(Call call) { if (call.as(Val.Live.class, 0).object() instanceof Class<?> type && type.isEnum()) { return ArrayAccess.constantsOf(call, type); } throw Models.unsupported(call); }
+    private static Val constants(Call call) {
+        if (call.as(Val.Live.class, 0).object() instanceof Class<?> type && type.isEnum()) {
+            return ArrayAccess.constantsOf(call, type);
+        }
+        throw Models.unsupported(call);
+    }
 
-private static Val empty(Call call, Class<?> type) {
+    private static Val empty(Call call, Class<?> type) {
         return List.class.isAssignableFrom(type)
                 ? Store.allocate(call, type, new Val.Sequence(List.of()))
                 : Store.allocate(call, Keys.empty(type));

@@ -69,7 +69,11 @@ final class Cursors {
 
     /** A method of an iterator. */
     static Val operate(Call call) {
-        return switch (call.name()) { case "hasNext" -> hasNext(call); case "next" -> next(call); default -> throw Models.unsupported(call); };
+        return switch (call.name()) {
+            case "hasNext" -> hasNext(call);
+            case "next" -> next(call);
+            default -> throw Models.unsupported(call);
+        };
     }
 
     private static Val hasNext(Call call) {

@@ -60,7 +60,9 @@ final class LoopReader {
             throughIterator(cursor);
         } else if (loop.tested().stream().anyMatch(local -> state.get(local) instanceof Val.Poison)) {
             afterRefusal();
-        } else if (test(state) instanceof Literal || loop.tested().stream().noneMatch(this::byCounter)) {
+        } else if (loop.isSwitch()
+                || test(state) instanceof Literal
+                || loop.tested().stream().noneMatch(this::byCounter)) {
             unroll();
         }
         return exits;
@@ -181,7 +183,8 @@ final class LoopReader {
                 machine.forget(reported);
                 return;
             }
-            if (i > MOST_ITERATIONS || (!(goesOn[0] instanceof Literal) && uncertain++ > MOST_UNCERTAIN)) {
+            if (i > MOST_ITERATIONS
+                    || (!(goesOn[0] instanceof Literal) && !loop.isSwitch() && uncertain++ > MOST_UNCERTAIN)) {
                 throw new Unreadable(UNBOUNDED);
             }
         }

@@ -112,7 +112,10 @@ final class Maps {
 
     /** A method of the keys, values or entries. */
     static Val operate(Call call, Method method, View view) {
-        if (call.name().equals("contains") && view.part.equals("entrySet")) { throw call.refusal("a search for an entry; use get"); } if (view.isReadOnly && !call.name().equals("contains")) {
+        if (call.name().equals("contains") && view.part.equals("entrySet")) {
+            throw call.refusal("a search for an entry; use get");
+        }
+        if (view.isReadOnly && !call.name().equals("contains")) {
             return Containers.common(call, method);
         }
         if (call.name().equals("removeIf")) {

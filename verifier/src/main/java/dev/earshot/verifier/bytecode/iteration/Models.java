@@ -1,14 +1,15 @@
 package dev.earshot.verifier.bytecode.iteration;
 
-import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.values.Val;
 import java.lang.reflect.Method;
-import java.util.Arrays; import org.objectweb.asm.Type;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.objectweb.asm.Type;
 
 /** Reads a model in place of a method of the JDK. */
 final class Models {
@@ -35,7 +36,13 @@ final class Models {
                 .findFirst()
                 .orElseThrow(() -> unsupported(call));
         Type[] types = Type.getArgumentTypes(call.descriptor());
-for (int i = 0; i < types.length; i++) { if (types[i].getClassName().equals("java.util.stream.Collector") && !Casts.isCollector(call.argument(call.arguments().size() - types.length + i))) { throw call.refusal("a collector of your own; use those of Collectors, or a loop"); } } Val result = call.with(arguments).inline(call.files().code(model));
+        for (int i = 0; i < types.length; i++) {
+            if (types[i].getClassName().equals("java.util.stream.Collector")
+                    && !Casts.isCollector(call.argument(call.arguments().size() - types.length + i))) {
+                throw call.refusal("a collector of your own; use those of Collectors, or a loop");
+            }
+        }
+        Val result = call.with(arguments).inline(call.files().code(model));
         return result == null ? Val.Poison.WORD : result;
     }
 

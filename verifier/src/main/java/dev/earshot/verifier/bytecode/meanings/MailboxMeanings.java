@@ -285,9 +285,6 @@ final class MailboxMeanings {
     }
 
     private static Val send(Call call, Term addressed, Val message) {
-        if (message instanceof Val.Poison) {
-            return null;
-        }
         call.require(message.isSet(), "the message is not null where " + call.name() + "(…) is called");
         return sent(call, addressed, call.datum(message.target()));
     }

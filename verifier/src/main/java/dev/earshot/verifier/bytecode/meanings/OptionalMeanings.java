@@ -18,7 +18,11 @@ final class OptionalMeanings {
         Class<?> optional = Optional.class;
         table.add(optional, "empty()", call -> option(Literal.FALSE, new Datum.Nothing()));
         table.add(optional, "of(Object)", call -> option(Literal.TRUE, call.datum(0)));
-        table.add(optional, "ofNullable(Object)", call -> ofNullable(call, call.argument(0)));
+        table.add(
+                optional,
+                "ofNullable(Object)",
+                call -> option(
+                        call.argument(0).isSet(), call.datum(call.argument(0).target())));
         table.add(optional, "isPresent()", call -> Val.bool(receiver(call).present()));
         table.add(
                 optional, "isEmpty()", call -> Val.bool(Terms.not(receiver(call).present())));
@@ -30,10 +34,6 @@ final class OptionalMeanings {
 
     private static Val option(Term present, Datum content) {
         return new Val.Data(new Datum.Maybe(present, content, true));
-    }
-
-    private static Val ofNullable(Call call, Val value) {
-        return value instanceof Val.Poison ? value : option(value.isSet(), call.datum(value.target()));
     }
 
     private static Datum.Maybe receiver(Call call) {
@@ -51,9 +51,6 @@ final class OptionalMeanings {
 
     private static Val or(Call call, Val other) {
         Datum.Maybe maybe = receiver(call);
-        if (other instanceof Val.Poison) {
-            return other;
-        }
         return Conditionals.join(maybe.present(), new Val.Data(maybe.content()), other);
     }
 }

@@ -95,14 +95,7 @@ public final class ScalarModel {
     }
 
     static <M, K extends Comparable<K>> K max(Mailbox<M> in, Term<M, K> key) {
-        K best = null;
-        for (M message : in) {
-            K next = key.of(message);
-            if (best == null || next.compareTo(best) > 0) {
-                best = next;
-            }
-        }
-        return Objects.requireNonNull(best);
+        return best(in, key, true);
     }
 
     static <M extends Comparable<M>> M min(Mailbox<M> in) {
@@ -110,10 +103,14 @@ public final class ScalarModel {
     }
 
     static <M, K extends Comparable<K>> K min(Mailbox<M> in, Term<M, K> key) {
+        return best(in, key, false);
+    }
+
+    private static <M, K extends Comparable<K>> K best(Mailbox<M> in, Term<M, K> key, boolean isMax) {
         K best = null;
         for (M message : in) {
             K next = key.of(message);
-            if (best == null || next.compareTo(best) < 0) {
+            if (best == null || (isMax ? next.compareTo(best) > 0 : next.compareTo(best) < 0)) {
                 best = next;
             }
         }

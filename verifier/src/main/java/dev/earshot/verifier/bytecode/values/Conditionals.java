@@ -92,9 +92,7 @@ public final class Conditionals {
         List<Val.Case> joined = new ArrayList<>();
         for (long value : values) {
             Term guard = Terms.ite(condition, Val.when(left, v -> v == value), Val.when(right, v -> v == value));
-            if (guard != Literal.FALSE) {
-                joined.add(new Val.Case(guard, value));
-            }
+            joined.add(new Val.Case(guard, value));
         }
         return new Val.Cases(joined, left.signOnly() || right.signOnly());
     }

@@ -71,7 +71,10 @@ public final class Convert {
         }
         Term term = Numbers.asInt(value);
         if (term == null) {
-            throw new Unreadable("the result of compareTo is only good for its sign; compare it with 0");
+            throw new Unreadable(
+                    value instanceof Val.Cases
+                            ? "the result of compareTo is only good for its sign; compare it with 0"
+                            : "arithmetic on " + Describe.kind(value));
         }
         return term;
     }

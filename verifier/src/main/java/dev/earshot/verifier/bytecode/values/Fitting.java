@@ -39,7 +39,8 @@ public final class Fitting {
             return cases != null && cases.stream().allMatch(each -> fits(choice, each));
         }
         if (layout instanceof Layout.Keyed keyed) {
-            if (value instanceof Datum.Keyed given && (given.origin().mayCompare() || given.origin().isSorted())) {
+            if (value instanceof Datum.Keyed given
+                    && (given.origin().mayCompare() || given.origin().isSorted())) {
                 Keys.requireSortable(keyed.key().read(List.of(), Tense.NOW), "new");
             }
             return value instanceof Datum.Keyed given

@@ -111,7 +111,10 @@ public final class Keys {
 
     /** With the value at the key. A list or array keeps its length. */
     public static Datum.Keyed put(Datum.Keyed keyed, Datum key, Datum value) {
-        Datum.Keyed wide = covering(keyed, key); if (wide.origin().isSorted()) { requireSortable(wide.key(), "add"); }
+        Datum.Keyed wide = covering(keyed, key);
+        if (wide.origin().isSorted()) {
+            requireSortable(wide.key(), "add");
+        }
         Term isKey = equal(parts(wide.key(), false), parts(key, true));
         return wide.with(
                 wide.origin().isIndexed() ? wide.extent() : Terms.or(wide.extent(), isKey),

@@ -9,7 +9,6 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,16 +137,7 @@ public final class Numbers {
 
     /** The three outcomes of a comparison as an int. */
     public static Val.Cases comparison(Term less, Term equal, Term greater, boolean signOnly) {
-        List<Val.Case> cases = new ArrayList<>();
-        add(cases, less, -1);
-        add(cases, equal, 0);
-        add(cases, greater, 1);
-        return new Val.Cases(cases, signOnly);
-    }
-
-    private static void add(List<Val.Case> cases, Term guard, int value) {
-        if (guard != Literal.FALSE) {
-            cases.add(new Val.Case(guard, value));
-        }
+        return new Val.Cases(
+                List.of(new Val.Case(less, -1), new Val.Case(equal, 0), new Val.Case(greater, 1)), signOnly);
     }
 }

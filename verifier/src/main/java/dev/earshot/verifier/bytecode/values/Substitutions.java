@@ -52,7 +52,7 @@ public final class Substitutions {
             return new Val.Fraction(change.apply(fraction.numerator()), fraction.denominator(), fraction.roundings());
         }
         if (value instanceof Val.Gathered gathered) {
-            return gathered.with(change.apply(gathered.term()));
+            return new Val.Gathered(change.apply(gathered.term()), gathered.type());
         }
         if (value instanceof Val.Process process) {
             return new Val.Process(change.apply(process.pid()), process.view());

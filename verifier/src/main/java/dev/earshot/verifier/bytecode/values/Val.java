@@ -27,9 +27,9 @@ public sealed interface Val {
 
     /** An int that is one of few constants: an ordinal, the result of a comparison. */
     record Cases(List<Case> cases, boolean signOnly) implements Val {
-        /** Copies the list. */
+        /** Leaves out the impossible cases. */
         public Cases {
-            cases = List.copyOf(cases);
+            cases = cases.stream().filter(each -> each.guard() != Literal.FALSE).toList();
         }
     }
 
@@ -94,11 +94,7 @@ public sealed interface Val {
      *
      * @param type int, long, or the box of one
      */
-    record Gathered(Term term, Class<?> type) implements Val {
-        Gathered with(Term other) {
-            return new Gathered(other, type);
-        }
-    }
+    record Gathered(Term term, Class<?> type) implements Val {}
 
     /**
      * A double that stands for a fraction. After roundings it is still that if it is whole, and otherwise between the same
@@ -116,10 +112,18 @@ public sealed interface Val {
 
     /** An object that exists: a round, a specification, a constant. Its final fields are constants. */
     record Live(Object object) implements Val {
-/** By identity, since the author's {@code equals} may ignore fields. */
-@Override public boolean equals(Object other) { return other instanceof Live it && (object instanceof String ? object.equals(it.object) : object == it.object); }
+        /** By identity, since the author's {@code equals} may ignore fields. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Live it
+                    && (object instanceof String ? object.equals(it.object) : object == it.object);
+        }
 
-@Override public int hashCode() { return object.getClass().getName().hashCode(); } }
+        @Override
+        public int hashCode() {
+            return object.getClass().getName().hashCode();
+        }
+    }
 
     /** The table behind a switch on an enum: by the ordinal of the constant, the case. */
     record SwitchTable(int[] cases) implements Val {}
@@ -313,9 +317,6 @@ public sealed interface Val {
 
     /** The number of stack words. */
     default int size() {
-        if (this instanceof Poison poison) {
-            return poison.size();
-        }
         if (this instanceof Gathered gathered) {
             return gathered.type() == long.class ? 2 : 1;
         }
