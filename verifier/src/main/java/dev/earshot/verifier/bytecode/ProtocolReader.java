@@ -450,10 +450,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     private static String text(Type type) {
         if (type instanceof ParameterizedType generic) {
-            List<String> arguments = new ArrayList<>();
-            for (Type argument : generic.getActualTypeArguments()) {
-                arguments.add(text(argument));
-            }
+            List<String> arguments = Stream.of(generic.getActualTypeArguments())
+                    .map(ProtocolReader::text)
+                    .toList();
             return text(generic.getRawType()) + "[" + String.join(", ", arguments) + "]";
         }
         return type instanceof Class<?> c ? c.getSimpleName() : type.getTypeName();

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
@@ -230,6 +231,14 @@ final class RoundList {
         machine.roundsReadFields |= instruction.getOpcode() == Opcodes.GETFIELD && !field.isSynthetic();
         readsState |= instruction.getOpcode() == Opcodes.GETFIELD
                 && (!Modifier.isFinal(field.getModifiers()) || machine.model.isVariable(field));
+        if (!machine.model.parameters().isEmpty()
+                && instruction.getOpcode() == Opcodes.GETFIELD
+                && !field.getType().isPrimitive()
+                && !RoundProcess.class.isAssignableFrom(field.getType())
+                && !Round.class.isAssignableFrom(field.getType())) {
+            // for some parameters it may be null, or of another class
+            chosen = code.start();
+        }
         if (machine.model.isVariable(field)
                 && ValueType.of(field.getGenericType()).isMutable()) {
             return "the mutable field " + instruction.name;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class HiddenEffectsTest {
                 "Objects.equals(new Rash(1), null);",
                 "List<Integer> all = new ArrayList<>(); assert all.add(1); all.get(0);",
                 "Function<int[], Integer> f = a -> 1; ((Function) f).apply(1);",
+                "((Comparator) Comparator.naturalOrder()).compare((Comparable<Object>) it -> 0, id());",
                 "Wide wide = Hidden::one; wide.get();"
             })
     void code_that_can_throw_has_an_obligation(String update) throws Exception {
@@ -75,9 +77,25 @@ class HiddenEffectsTest {
                 .anyMatch(it -> it.message().matches(".*(through its round|its identity).*"));
     }
 
+    @Test
+    void rounds_may_not_use_what_is_null_for_some_parameters() throws Exception {
+        String text = SOURCE.replace(
+                        "final Step step = new Step();",
+                        "@Parameter(\"f\") final int f; Integer k; public Hidden(int f) { this.f = f; if (f < 99) k = 1; } List<Integer> all;")
+                .replace("return List.of(step);", "int unboxed = k; return List.of(new Step());")
+                .replace("UPDATE", "")
+                .replace("CLAIM", "true");
+
+        assertThat(Reader.create().read(Protocol.of(load(text), Map.of("f", 1))).refusals())
+                .anyMatch(it -> it.message().contains("in rounds()"));
+    }
+
     private Protocol<?> compiled(String update, String claim) throws Exception {
-        Path source = Files.writeString(
-                folder.resolve("Hidden.java"), SOURCE.replace("UPDATE", update).replace("CLAIM", claim));
-        return Protocol.of(Compilers.javac(List.of(source), folder, "-nowarn").loadClass("Hidden"), Map.of());
+        return Protocol.of(load(SOURCE.replace("UPDATE", update).replace("CLAIM", claim)), Map.of());
+    }
+
+    private Class<?> load(String text) throws Exception {
+        Path source = Files.writeString(folder.resolve("Hidden.java"), text);
+        return Compilers.javac(List.of(source), folder, "-nowarn").loadClass("Hidden");
     }
 }

@@ -76,11 +76,12 @@ public final class Casts {
         return Literal.of(type.isAssignableFrom(known));
     }
 
-    /** Whether it is the function that is read in place of one of the JDK's collectors. */
-    public static boolean isCollector(Val value) {
-        return value instanceof Val.Lambda lambda
-                && lambda.handle().caller() == CollectorsModel.class
-                && lambda.shape().instantiated().startsWith("(Ljava/util/stream/Stream;)");
+    /** Whether the object, which is not null, may be of one of the author's classes. */
+    public static boolean mayBeAuthors(Val value) {
+        if (value instanceof Val.Live live) {
+            return !ClassFiles.isOfJdk(live.object().getClass());
+        }
+        return given(value) == null && !(value.datum() instanceof Datum.Nothing);
     }
 
     /** Whether it is an object of one of the author's classes that is no record. */
@@ -104,7 +105,9 @@ public final class Casts {
         if (isHelper(value)) {
             return null;
         }
-        if (isCollector(value)) {
+        if (value instanceof Val.Lambda lambda
+                && lambda.handle().caller() == CollectorsModel.class
+                && lambda.shape().instantiated().startsWith("(Ljava/util/stream/Stream;)")) {
             return Collector.class;
         }
         if (value == Val.Given.OUTBOX) {

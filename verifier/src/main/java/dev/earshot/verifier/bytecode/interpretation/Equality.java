@@ -344,6 +344,7 @@ public final class Equality {
     /** What a comparator gives for two values. */
     public static Val compared(Call call, ComparatorKey ordering, Val a, Val b) {
         if (ordering instanceof ComparatorKey.Natural) {
+            Casts.cast(call, b, Comparable.class);
             return Invocations.ofObject(call.of("compareTo", "(Ljava/lang/Object;)I", List.of(a, b)), Comparable.class);
         }
         if (ordering instanceof ComparatorKey.Written written) {

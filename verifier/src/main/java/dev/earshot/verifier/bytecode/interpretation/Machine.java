@@ -133,12 +133,7 @@ public final class Machine {
     }
 
     Region region(ClassFiles.Code code) {
-        Region known = regions.get(code);
-        if (known == null) {
-            known = Flow.of(code.method());
-            regions.put(code, known);
-        }
-        return known;
+        return regions.computeIfAbsent(code, it -> Flow.of(it.method()));
     }
 
     /**

@@ -35,15 +35,21 @@ final class Models {
                 .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.size())
                 .findFirst()
                 .orElseThrow(() -> unsupported(call));
-        Type[] types = Type.getArgumentTypes(call.descriptor());
-        for (int i = 0; i < types.length; i++) {
-            if (types[i].getClassName().equals("java.util.stream.Collector")
-                    && !Casts.isCollector(call.argument(call.arguments().size() - types.length + i))) {
-                throw call.refusal("a collector of your own; use those of Collectors, or a loop");
-            }
-        }
+        requireOfJdk(call);
         Val result = call.with(arguments).inline(call.files().code(model));
         return result == null ? Val.Poison.WORD : result;
+    }
+
+    /** A model would call other methods of an author's collection or collector than the JDK does. */
+    private static void requireOfJdk(Call call) {
+        Type[] types = Type.getArgumentTypes(call.descriptor());
+        int shift = call.arguments().size() - types.length;
+        for (int i = Math.max(0, -shift); i < types.length; i++) {
+            if (types[i].getClassName().matches("java.util.(Collection|List|.*Map|stream.Collector)")
+                    && Casts.mayBeAuthors(call.argument(shift + i).target())) {
+                throw call.refusal("a collection or a collector of your own; use those of the JDK, or a loop");
+            }
+        }
     }
 
     static Unreadable unsupported(Call call) {

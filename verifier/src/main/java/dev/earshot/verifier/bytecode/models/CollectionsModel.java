@@ -19,16 +19,16 @@ public final class CollectionsModel {
     private CollectionsModel() {}
 
     static <T> @Nullable T min(Collection<T> all, @Nullable Comparator<T> order) {
-        return best(all, (next, best) -> orNatural(order).compare(next, best) < 0);
+        return best(all, (next, best) -> compare(order, next, best) < 0);
     }
 
     static <T> @Nullable T max(Collection<T> all, @Nullable Comparator<T> order) {
-        return best(all, (next, best) -> orNatural(order).compare(next, best) > 0);
+        return best(all, (next, best) -> compare(order, next, best) > 0);
     }
 
     @SuppressWarnings("unchecked")
-    private static <T> Comparator<T> orNatural(@Nullable Comparator<T> order) {
-        return order == null ? (Comparator<T>) Comparator.naturalOrder() : order;
+    static <T> int compare(@Nullable Comparator<T> order, T a, T b) {
+        return order == null ? ((Comparable<T>) a).compareTo(b) : order.compare(a, b);
     }
 
     /** Unlike in a stream, the later element is the first argument, which matters if a comparator is not symmetric. */
@@ -130,10 +130,6 @@ public final class CollectionsModel {
         for (Map.Entry<K, V> entry : map.entrySet()) {
             action.accept(entry.getKey(), entry.getValue());
         }
-    }
-
-    static <T extends Comparable<T>> int compare(@Nullable Comparator<T> order, T a, T b) {
-        return order == null ? a.compareTo(b) : order.compare(a, b);
     }
 
     static <K extends Comparable<K>, V> Comparator<Map.Entry<K, V>> comparingByKey() {

@@ -27,12 +27,10 @@ public final class Convert {
                 }
                 yield Val.bool(term);
             }
-            case Type.INT, Type.SHORT, Type.BYTE -> {
-                if (Numbers.term(value) != null && Numbers.term(value).sort() == Sort.BOOL) {
-                    yield Val.integer(Numbers.asInt(value));
-                }
-                yield value;
-            }
+            case Type.INT, Type.SHORT, Type.BYTE ->
+                Numbers.term(value) != null && Numbers.term(value).sort() == Sort.BOOL
+                        ? Val.integer(integer(value))
+                        : value;
             default -> value;
         };
     }
