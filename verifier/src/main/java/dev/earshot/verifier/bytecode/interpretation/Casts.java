@@ -7,6 +7,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collector;
 
 /** Casts and {@code instanceof}. */
 public final class Casts {
@@ -48,13 +50,13 @@ public final class Casts {
         if (value.datum() instanceof Datum.Choice choice) {
             List<Term> guards = new ArrayList<>();
             for (Datum.Case each : choice.cases()) {
-                if (type.isAssignableFrom(each.type())) {
+                if (isOf(machine, new Val.Data(each.content()), type) == Literal.TRUE) {
                     guards.add(each.guard());
                 }
             }
             return guards.size() == choice.cases().size() ? Literal.TRUE : Terms.or(guards);
         }
-        if (value instanceof Val.Lambda lambda) {
+        if (value instanceof Val.Lambda lambda && given(value) == null) {
             return Literal.of(
                     lambda.shape().interfaces().stream().anyMatch(type::isAssignableFrom) || type == Object.class);
         }
@@ -72,6 +74,14 @@ public final class Casts {
                     "instanceof");
         }
         return Literal.of(type.isAssignableFrom(known));
+    }
+
+    /** Whether the object, which is not null, may be of one of the author's classes. */
+    public static boolean mayBeAuthors(Val value) {
+        if (value instanceof Val.Live live) {
+            return !ClassFiles.isOfJdk(live.object().getClass());
+        }
+        return given(value) == null && !(value.datum() instanceof Datum.Nothing);
     }
 
     /** Whether it is an object of one of the author's classes that is no record. */
@@ -94,6 +104,11 @@ public final class Casts {
     static Class<?> given(Val value) {
         if (isHelper(value)) {
             return null;
+        }
+        if (value instanceof Val.Lambda lambda
+                && lambda.handle().caller() == CollectorsModel.class
+                && lambda.shape().instantiated().startsWith("(Ljava/util/stream/Stream;)")) {
+            return Collector.class;
         }
         if (value == Val.Given.OUTBOX) {
             return Outbox.class;

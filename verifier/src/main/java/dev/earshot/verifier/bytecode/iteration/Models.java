@@ -2,12 +2,14 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.values.Val;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.objectweb.asm.Type;
 
 /** Reads a model in place of a method of the JDK. */
 final class Models {
@@ -33,8 +35,21 @@ final class Models {
                 .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.size())
                 .findFirst()
                 .orElseThrow(() -> unsupported(call));
+        requireOfJdk(call);
         Val result = call.with(arguments).inline(call.files().code(model));
         return result == null ? Val.Poison.WORD : result;
+    }
+
+    /** A model would call other methods of an author's collection or collector than the JDK does. */
+    private static void requireOfJdk(Call call) {
+        Type[] types = Type.getArgumentTypes(call.descriptor());
+        int shift = call.arguments().size() - types.length;
+        for (int i = Math.max(0, -shift); i < types.length; i++) {
+            if (types[i].getClassName().matches("java.util.(Collection|List|.*Map|stream.Collector)")
+                    && Casts.mayBeAuthors(call.argument(shift + i).target())) {
+                throw call.refusal("a collection or a collector of your own; use those of the JDK, or a loop");
+            }
+        }
     }
 
     static Unreadable unsupported(Call call) {
