@@ -2,7 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.lockstep.Protocol.Inside;
+import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.values.ContentOrder;
