@@ -52,7 +52,7 @@ class HiddenEffectsTest {
         var system = Reader.create().read(protocol).orElseThrow();
 
         assertThat(system.rounds().get(0).defined()).isEmpty();
-        Validator.validate(protocol, system, 1, 30);
+        Validator.validate(protocol, system.model(), 1, 30);
     }
 
     @ParameterizedTest
