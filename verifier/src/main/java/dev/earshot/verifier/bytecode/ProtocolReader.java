@@ -132,20 +132,13 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private void requireSameConstants(Part part) {
         Object sample = part.in(host.process());
         Object other = part.in(protocol.make());
-        for (Class<?> c = part.type(); c != RoundProcess.class; c = c.getSuperclass()) {
-            for (Field field : c.getDeclaredFields()) {
-                int modifiers = field.getModifiers();
-                if (Modifier.isFinal(modifiers)
-                        && !Modifier.isStatic(modifiers)
-                        && !field.isSynthetic()
-                        && !isVariable(field)) {
-                    Object one = Constants.value(field, sample);
-                    Object two = Constants.value(field, other);
-                    if (!Constants.areSame(one, two)
-                            && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
-                        throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and "
-                                + two + " in the next; processes are alike, so constants are the same at all of them");
-                    }
+        for (Field field : Model.fields(part.type())) {
+            if (Modifier.isFinal(field.getModifiers()) && !field.isSynthetic() && !isVariable(field)) {
+                Object one = Constants.value(field, sample);
+                Object two = Constants.value(field, other);
+                if (!Constants.areSame(one, two) && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
+                    throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and " + two
+                            + " in the next; processes are alike, so constants are the same at all of them");
                 }
             }
         }
@@ -458,10 +451,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     private static String text(Type type) {
         if (type instanceof ParameterizedType generic) {
-            List<String> arguments = new ArrayList<>();
-            for (Type argument : generic.getActualTypeArguments()) {
-                arguments.add(text(argument));
-            }
+            List<String> arguments = Stream.of(generic.getActualTypeArguments())
+                    .map(ProtocolReader::text)
+                    .toList();
             return text(generic.getRawType()) + "[" + String.join(", ", arguments) + "]";
         }
         return type instanceof Class<?> c ? c.getSimpleName() : type.getTypeName();

@@ -66,7 +66,7 @@ public final class ClassFiles {
 
         /** Its first line, without a caller. */
         public Site start() {
-            return new Site(null, this, Lines.first(method));
+            return new Lines(this).site(0, null);
         }
 
         public CodePlace at(int line) {
@@ -230,6 +230,22 @@ public final class ClassFiles {
             throw new Unreadable(
                     "class " + internalName.replace('/', '.') + " cannot be loaded; put it on the class path");
         }
+    }
+
+    /** Runs the static initialiser, as the first use of the class does. */
+    public static void initialise(Class<?> type) {
+        try {
+            Class.forName(type.getName(), true, type.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError | AssertionError e) {
+            throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; mend its constants");
+        }
+    }
+
+    /** All methods of the classes that are nested together with this one, constructors and initialisers included. */
+    public Stream<Code> nest(Class<?> member) {
+        return Stream.of(member.getNestMembers())
+                .flatMap(type ->
+                        of(type).stream().flatMap(file -> file.methods.stream().map(it -> new Code(type, file, it))));
     }
 
     /** Whether the class is part of the JDK, whose code is not read. */

@@ -27,12 +27,10 @@ public final class Convert {
                 }
                 yield Val.bool(term);
             }
-            case Type.INT, Type.SHORT, Type.BYTE -> {
-                if (Numbers.term(value) != null && Numbers.term(value).sort() == Sort.BOOL) {
-                    yield Val.integer(Numbers.asInt(value));
-                }
-                yield value;
-            }
+            case Type.INT, Type.SHORT, Type.BYTE ->
+                Numbers.term(value) != null && Numbers.term(value).sort() == Sort.BOOL
+                        ? Val.integer(integer(value))
+                        : value;
             default -> value;
         };
     }
@@ -71,7 +69,10 @@ public final class Convert {
         }
         Term term = Numbers.asInt(value);
         if (term == null) {
-            throw new Unreadable("the result of compareTo is only good for its sign; compare it with 0");
+            throw new Unreadable(
+                    value instanceof Val.Cases
+                            ? "the result of compareTo is only good for its sign; compare it with 0"
+                            : "arithmetic on " + Describe.kind(value));
         }
         return term;
     }
