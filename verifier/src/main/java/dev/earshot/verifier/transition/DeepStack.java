@@ -1,6 +1,8 @@
 package dev.earshot.verifier.transition;
 
 import dev.earshot.specs.api.Internal;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -15,7 +17,14 @@ import java.util.function.Supplier;
 public final class DeepStack {
     private static final long BYTES = 512L << 20;
 
+    private static final ThreadLocal<Set<Class<?>>> INITIALISING = ThreadLocal.withInitial(Set::of);
+
     private DeepStack() {}
+
+    /** Whether the static initialiser of the class waits for this computation, which so must not wait for the class. */
+    public static boolean isAwaitedBy(Class<?> type) {
+        return INITIALISING.get().contains(type);
+    }
 
     /**
      * The result of the computation, which is waited for even if the caller is interrupted; the interrupt flag is
@@ -24,7 +33,16 @@ public final class DeepStack {
      * @throws RuntimeException what the computation throws, errors too
      */
     public static <T> T call(Supplier<T> computation) {
-        FutureTask<T> task = new FutureTask<>(computation::get);
+        Set<Class<?>> initialising = new HashSet<>(INITIALISING.get());
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).forEach(frame -> {
+            if (frame.getMethodName().equals("<clinit>")) {
+                initialising.add(frame.getDeclaringClass());
+            }
+        });
+        FutureTask<T> task = new FutureTask<>(() -> {
+            INITIALISING.set(initialising);
+            return computation.get();
+        });
         Thread thread = new Thread(null, task, "earshot-deep", BYTES);
         thread.setDaemon(true);
         thread.start();

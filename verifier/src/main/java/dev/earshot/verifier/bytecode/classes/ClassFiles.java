@@ -8,6 +8,7 @@ import dev.earshot.specs.types.Kind;
 import dev.earshot.verifier.resolution.Resolution;
 import dev.earshot.verifier.resolution.Unresolved;
 import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.DeepStack;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -235,7 +236,7 @@ public final class ClassFiles {
     /** Runs the static initialiser, as the first use of the class does. */
     public static void initialise(Class<?> type) {
         try {
-            Class.forName(type.getName(), true, type.getClassLoader());
+            Class.forName(type.getName(), !DeepStack.isAwaitedBy(type), type.getClassLoader());
         } catch (ClassNotFoundException | LinkageError | AssertionError e) {
             throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; mend its constants");
         }
