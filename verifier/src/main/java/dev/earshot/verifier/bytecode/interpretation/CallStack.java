@@ -37,13 +37,10 @@ final class CallStack {
     /** @throws Unreadable if the call is recursive; nothing is entered then */
     void enter(ClassFiles.Code code, List<Val> arguments) {
         MethodNode method = code.method();
-        if (ClassFiles.isModel(code.owner())) {
-            // models call themselves only through an author's code, where recursion is noticed
-            frames.push(new Frame(method, arguments));
-            return;
-        }
-        List<Frame> entered =
-                frames.stream().filter(frame -> frame.method().equals(method)).toList();
+        // models call themselves only through an author's code, where recursion is noticed
+        List<Frame> entered = frames.stream()
+                .filter(frame -> frame.method().equals(method) && !ClassFiles.isModel(code.owner()))
+                .toList();
         if (entered.size() >= (recursive.contains(method) ? 1 : MOST_ENTRIES)
                 || entered.stream().anyMatch(frame -> haveSameShapes(frame.arguments(), arguments))) {
             recursive.add(method);

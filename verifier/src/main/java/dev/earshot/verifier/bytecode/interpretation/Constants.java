@@ -80,31 +80,21 @@ public final class Constants {
     /** What a field of the state holds, where a collection or array belongs to the process. */
     Val owned(Field field, Object process) {
         Val value = read(field, process);
-        if (value instanceof Val.Live live
-                && ClassFiles.isHelper(live.object().getClass())
-                && owners.put(live.object(), field) == null) {
-            List<Val> parts = ObjectClass.of(live.object().getClass()).fields().stream()
-                    .map(each -> owned(each, live.object()))
-                    .toList();
-            return parts.stream().allMatch(Val.Data.class::isInstance)
-                    ? new Val.Data(new Datum.Product(
-                            live.object().getClass(),
-                            parts.stream()
-                                    .map(part -> ((Val.Data) part).datum())
-                                    .toList()))
-                    : value;
+        if (!(value instanceof Val.Live live)) {
+            return value;
         }
-        if (value instanceof Val.Live live
-                && (Library.isCollection(live.object().getClass())
-                        || live.object() instanceof EnumSet<?>
-                        || live.object().getClass().isArray())
+        Class<?> type = live.object() instanceof EnumSet<?>
+                ? EnumSet.class
+                : live.object().getClass();
+        if (ClassFiles.isHelper(type) && owners.put(live.object(), field) == null) {
+            List<Datum> parts = ObjectClass.of(type).fields().stream()
+                    .map(each -> owned(each, live.object()).datum())
+                    .toList();
+            return parts.contains(null) ? value : new Val.Data(new Datum.Product(type, parts));
+        }
+        if ((Library.isCollection(type) || type == EnumSet.class || type.isArray())
                 && owners.put(live.object(), field) == null) {
-            Datum content = keyed(
-                    live.object(),
-                    live.object() instanceof EnumSet<?>
-                            ? EnumSet.class
-                            : live.object().getClass(),
-                    Set.of());
+            Datum content = keyed(live.object(), type, Set.of());
             return content == null ? value : new Val.Data(content);
         }
         return value;
@@ -159,7 +149,7 @@ public final class Constants {
         if (datum != null) {
             return new Val.Data(datum);
         }
-        if (machine.model != null && machine.model.isSample(object)) {
+        if (machine.model.isSample(object)) {
             return machine.model.ofSample(object);
         }
         if (object instanceof Comparator<?> && object.getClass().isHidden() && ClassFiles.isOfJdk(object.getClass())) {
@@ -186,7 +176,7 @@ public final class Constants {
         if (object instanceof Enum<?> constant) {
             return new Datum.Atom(enumConstant(constant), constant.getDeclaringClass());
         }
-        if (object instanceof String text && machine.model != null) {
+        if (object instanceof String text) {
             Sort.Enumeration texts = machine.model.layouts.texts.get();
             return texts.constants().contains('"' + text + '"')
                     ? new Datum.Atom(Terms.constant(texts, '"' + text + '"'), String.class)
@@ -237,7 +227,7 @@ public final class Constants {
             components.add(unboxed(new Val.Data(datum), type.erasure(i)).datum());
         }
         try {
-            if (machine.model != null && Inside.writes(machine.model.protocol, record.getClass())) {
+            if (Inside.writes(machine.model.protocol, record.getClass())) {
                 type.makeExactly(type.parts(record), (held, given) -> ContentOrder.compare(held, given) != 0);
             }
         } catch (RecordClass.Rejected e) {

@@ -74,11 +74,10 @@ final class Invocations {
         Method method = call.files().method(owner, call.name(), call.descriptor());
         requireStatic(method, true);
         requireRow(method);
-        Optional<Meaning> iterating = call.machine().iteration.meaning(call, method);
-        if (iterating.isPresent()) {
-            return iterating.get().of(call);
-        }
-        Optional<Meaning> meaning = call.machine().meaning(method);
+        Optional<Meaning> meaning = call.machine()
+                .iteration
+                .meaning(call, method)
+                .or(() -> call.machine().meaning(method));
         if (meaning.isPresent()) {
             return meaning.get().of(call);
         }

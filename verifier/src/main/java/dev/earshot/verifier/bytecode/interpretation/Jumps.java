@@ -59,11 +59,9 @@ public final class Jumps {
         if (value instanceof Val.Cases cases) {
             return Val.when(cases, v -> !keys.contains((int) v));
         }
-        if (value instanceof Val.Distinct) {
-            return Terms.not(Terms.or(conditions));
-        }
+
         Term term = Numbers.term(value);
-        Term chosen = Numbers.overLeaves(term, v -> Literal.of(!keys.contains((int) v)));
+        Term chosen = term == null ? null : Numbers.overLeaves(term, v -> Literal.of(!keys.contains((int) v)));
         return chosen != null ? chosen : Terms.not(Terms.or(conditions));
     }
 

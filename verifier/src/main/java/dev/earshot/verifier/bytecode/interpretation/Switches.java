@@ -92,15 +92,9 @@ public final class Switches {
         if (!(Numbers.term(restart) instanceof Literal start) || start.value() != 0) {
             return Terms.and(set, open);
         }
-        if (target.datum() instanceof Datum.Choice choice) {
-            long covered = choice.cases().stream()
-                    .filter(each -> Arrays.stream(labels)
-                            .anyMatch(label -> label instanceof Type type
-                                    && type.getClassName().equals(each.type().getName())))
-                    .count();
-            if (covered == choice.cases().size()) {
-                return Literal.FALSE;
-            }
+        if (target.datum() instanceof Datum.Choice choice
+                && choice.cases().stream().allMatch(each -> List.of(labels).contains(Type.getType(each.type())))) {
+            return Literal.FALSE;
         }
         if (target.datum() instanceof Datum.Atom atom
                 && atom.type().isEnum()

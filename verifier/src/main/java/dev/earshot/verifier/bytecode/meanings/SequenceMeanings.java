@@ -62,17 +62,13 @@ final class SequenceMeanings {
                 call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim");
     }
 
-    private static Part sequence(Call call, View view) {
+    private static View inner(Call call, View view, Side side) {
         Part whole = call.model().part(view);
         if (!whole.isSequence()) {
             throw call.refusal(call.name() + "() of " + whole.type().getSimpleName()
                     + ", which has no parts; use it on a Sequence");
         }
-        return whole;
-    }
-
-    private static View inner(Call call, View view, Side side) {
-        return view.of(sequence(call, view).part(side));
+        return view.of(whole.part(side));
     }
 
     private static Val.Process part(Call call, Side side) {

@@ -38,16 +38,13 @@ public final class Conditionals {
             Val joined = Gathering.join(condition, a, b);
             return joined == null ? clash(a, b) : joined;
         }
-        if (a instanceof Val.Distinct || b instanceof Val.Distinct) {
-            if (a instanceof Val.Distinct one && !one.isCounted()
-                    || b instanceof Val.Distinct two && !two.isCounted()) {
-                return clash(a, b);
-            }
-            Term left = Numbers.asInt(a);
-            Term right = Numbers.asInt(b);
-            return left == null || right == null ? clash(a, b) : Val.integer(Terms.ite(condition, left, right));
+        if (a instanceof Val.Distinct one && !one.isCounted() || b instanceof Val.Distinct two && !two.isCounted()) {
+            return clash(a, b);
         }
-        if (a instanceof Val.Cases || b instanceof Val.Cases) {
+        if (a instanceof Val.Cases
+                || b instanceof Val.Cases
+                || a instanceof Val.Distinct
+                || b instanceof Val.Distinct) {
             return cases(condition, a, b);
         }
         if (a instanceof Val.Data left && b instanceof Val.Data right) {

@@ -59,10 +59,7 @@ public final class Numbers {
 
     /** The value as a truth value, or null. */
     public static Term asBool(Val value) {
-        if (value instanceof Val.Cases cases && !cases.signOnly()) {
-            return asBool(ofCases(cases));
-        }
-        Term term = term(value);
+        Term term = value instanceof Val.Cases ? asInt(value) : term(value);
         return term == null || term.sort() != Sort.BOOL && term.sort() != Sort.INT ? null : asBool(term);
     }
 
