@@ -46,7 +46,13 @@ class HiddenEffectsTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"Mode.A.go(); b = !b;", "b = new Box(new Any()).equals(new Box(null));"})
+    @ValueSource(
+            strings = {
+                "Mode.A.go(); b = !b;",
+                "b = new Box(new Any()).equals(new Box(null));",
+                "Object it = (Runnable & java.io.Serializable) () -> {}; b = it instanceof java.io.Serializable;",
+                "class Share { double d; } Share it = new Share(); b = (it.d = it.d) < 1;"
+            })
     void the_relation_agrees_with_the_code(String update) throws Exception {
         Protocol<?> protocol = compiled(update, "true");
         var system = Reader.create().read(protocol).orElseThrow();
@@ -75,6 +81,32 @@ class HiddenEffectsTest {
     void a_claim_does_not_take_the_rounds_of_two_processes_for_one(String claim) throws Exception {
         assertThat(Reader.create().read(compiled("", claim)).refusals())
                 .anyMatch(it -> it.message().matches(".*(through its round|its identity).*"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"union(m -> null)", "countOf(null)"})
+    void a_call_on_no_messages_returns_although_it_would_throw_for_each(String call) throws Exception {
+        String text = SOURCE.replaceAll("(Round|box)<Integer>", "$1<Rash>")
+                .replace("broadcast(1)", "broadcast(new Rash(1))")
+                .replace("UPDATE", "in.where(m -> m.k() > n())." + call + "; b = !b;")
+                .replace("CLAIM", "true");
+        Protocol<?> protocol = Protocol.of(load(text), Map.of());
+
+        Validator.validate(
+                protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 30);
+    }
+
+    @Test
+    void a_maximum_of_longs_does_not_get_the_range_of_one_of_ints() throws Exception {
+        String text = SOURCE.replace("boolean b;", "boolean b; int x;")
+                .replace("broadcast(1)", "broadcast(x)")
+                .replace(
+                        "UPDATE",
+                        "if (b) in.max(m -> m > 0 ? m + 1 : 0); x = (int) in.stream().mapToLong(m -> m > 0 ? m + 1L : 0L).max().getAsLong();")
+                .replace("CLAIM", "true");
+        var system = Reader.create().read(Protocol.of(load(text), Map.of())).orElseThrow();
+
+        assertThat(system.rounds().get(0).defined()).anyMatch(it -> it.what().matches("max.* stays within int"));
     }
 
     @Test

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** The verifier's model keeps its data in fields, and the released records are views of it. */
 class ModelTest {
-    private final RoundSystem sequence =
-            Reader.create().read(Protocol.of(() -> new Toys.Bits(1, 1))).orElseThrow().model();
+    private final RoundSystem sequence = Reader.create()
+            .read(Protocol.of(() -> new Toys.Bits(1, 1)))
+            .orElseThrow()
+            .model();
 
     private RoundSystem copied(Sequencing sequencing) {
         RoundSystem it = sequence;

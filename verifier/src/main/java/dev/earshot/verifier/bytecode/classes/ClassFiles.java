@@ -236,7 +236,7 @@ public final class ClassFiles {
     public static void initialise(Class<?> type) {
         try {
             Class.forName(type.getName(), true, type.getClassLoader());
-        } catch (ClassNotFoundException | LinkageError | AssertionError e) {
+        } catch (ClassNotFoundException | Error e) {
             throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; mend its constants");
         }
     }

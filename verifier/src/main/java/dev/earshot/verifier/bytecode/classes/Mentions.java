@@ -5,11 +5,15 @@ import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
@@ -31,36 +35,62 @@ public final class Mentions {
 
     /** Integers as {@code Long}, texts as {@code String}. */
     public static Set<Object> of(Protocol<?> protocol) {
+        return files(protocol).values().stream()
+                .flatMap(Mentions::pieces)
+                .flatMap(piece -> piece.constants.stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The names, with descriptors, of the members that the static initialisers of all other classes may reach. */
+    public static Set<String> ofInitialisers(Protocol<?> protocol, Class<?> except) {
+        Map<String, ClassDigest> files = files(protocol);
+        Set<String> named = new HashSet<>();
+        for (int known = -1; known < named.size(); ) {
+            known = named.size();
+            files.forEach((owner, file) -> file.methods().forEach((method, piece) -> {
+                if (method.startsWith("<clinit>")
+                        ? !owner.equals(Type.getInternalName(except))
+                        : named.contains(method) && (!method.startsWith("<init>") || named.contains(owner))) {
+                    named.addAll(piece.calls);
+                    named.addAll(piece.owners);
+                }
+            }));
+        }
+        return named;
+    }
+
+    private static Map<String, ClassDigest> files(Protocol<?> protocol) {
         Set<String> seen = new LinkedHashSet<>(List.of(Type.getInternalName(protocol.type())));
         protocol.spec()
                 .claims()
                 .forEach(it -> seen.add(it.where().getClassName().replace('.', '/')));
         Specifications.all(protocol.type()).forEach(it -> seen.add(Type.getInternalName(it)));
         Deque<String> left = new ArrayDeque<>(seen);
-        Set<Object> constants = new HashSet<>();
+        Map<String, ClassDigest> files = new HashMap<>();
         for (int read = 0; read < CLASSES && !left.isEmpty(); read++) {
-            for (ClassDigest.Piece piece : pieces(left.remove(), protocol.type().getClassLoader())) {
-                constants.addAll(piece.constants);
-                Stream.concat(piece.types.stream(), piece.owners.stream())
+            String name = left.remove();
+            file(name, protocol.type().getClassLoader()).ifPresent(file -> {
+                files.put(name, file);
+                pieces(file)
+                        .flatMap(piece -> Stream.concat(piece.types.stream(), piece.owners.stream()))
                         .filter(it -> seen.add(it) && !KNOWN.matcher(it).matches())
                         .forEach(left::add);
-            }
+            });
         }
-        return Set.copyOf(constants);
+        return files;
     }
 
-    private static List<ClassDigest.Piece> pieces(String name, ClassLoader loader) {
+    private static Stream<ClassDigest.Piece> pieces(ClassDigest file) {
+        return Stream.concat(Stream.of(file.header()), file.methods().values().stream());
+    }
+
+    private static Optional<ClassDigest> file(String name, ClassLoader loader) {
         try {
             Class<?> type = Class.forName(name.replace('/', '.'), false, loader);
-            return Stream.of(type)
-                    .filter(it ->
-                            !ClassFiles.isOfJdk(it) && !KNOWN.matcher(name).matches())
-                    .flatMap(it -> ClassDigest.of(it).stream())
-                    .flatMap(file -> Stream.concat(Stream.of(file.header()), file.methods().values().stream()))
-                    .toList();
+            return ClassFiles.isOfJdk(type) || KNOWN.matcher(name).matches() ? Optional.empty() : ClassDigest.of(type);
         } catch (ClassNotFoundException | LinkageError e) {
             // what is needed of it is read again, and refused there
-            return List.of();
+            return Optional.empty();
         }
     }
 }

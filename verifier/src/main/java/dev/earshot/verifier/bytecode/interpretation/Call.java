@@ -200,13 +200,15 @@ public record Call(
     }
 
     /** What is in a box, as the primitive type; that the box is not null is an obligation. */
-    Val unboxed(Val value, Class<?> primitive) {
+    private Val unboxed(Val value, Type to) {
+        Class<?> primitive = Convert.primitive(to);
         Val box = machine.dereference(value, name, this);
         if (box instanceof Val.Poison || box instanceof Val.Cases) {
             return box;
         }
+        List<Class<?>> widths = List.of(Byte.class, Short.class, Integer.class, Long.class, BigInteger.class);
         if (box.datum() instanceof Datum.Atom atom
-                && (atom.type() == BigInteger.class || atom.type() == Long.class && primitive != long.class)) {
+                && widths.indexOf(atom.type()) > "BSIJ".indexOf(to.getDescriptor())) {
             throw refusal(Describe.kind(box) + " is narrowed by a cast that is not checked; leave the cast out");
         }
         Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
@@ -230,7 +232,7 @@ public record Call(
             return Convert.boxed(value, from);
         }
         if (wantsPrimitive) {
-            return unboxed(value, Convert.primitive(to));
+            return unboxed(value, to);
         }
         return value;
     }

@@ -101,7 +101,7 @@ public final class Casts {
     }
 
     /** The interface of an object that the library gives, whose class is its own affair; null otherwise. */
-    static Class<?> given(Val value) {
+    public static Class<?> given(Val value) {
         if (isHelper(value)) {
             return null;
         }

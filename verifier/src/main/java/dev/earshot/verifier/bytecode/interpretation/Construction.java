@@ -63,33 +63,22 @@ public final class Construction {
 
     /** Runs the constructor of a record and gives the record. */
     static Val constructed(Call call, Val.Allocated allocated) {
-        if (RoundProcess.class.isAssignableFrom(allocated.type())) {
-            return new Val.Live(new Model.Unbuilt(
-                    allocated.type(),
-                    call.descriptor(),
-                    List.copyOf(call.arguments().subList(1, call.arguments().size()))));
+        Class<?> type = allocated.type();
+        List<Val> arguments = new ArrayList<>(call.arguments());
+        arguments.remove(0);
+        if (RoundProcess.class.isAssignableFrom(type)) {
+            return new Val.Live(new Model.Unbuilt(type, call.descriptor(), arguments));
         }
-        if (ClassFiles.isHelper(allocated.type())) {
-            List<Val> arguments = new ArrayList<>(call.arguments());
-            arguments.set(
-                    0,
-                    call.machine()
-                            .iteration
-                            .construct(
-                                    call.with(ObjectClass.of(allocated.type()).fields().stream()
-                                            .map(field -> zero(field.getType()))
-                                            .toList()),
-                                    allocated.type()));
-            call.with(arguments).inline(call.files().constructor(allocated.type(), call.descriptor()));
+        if (ClassFiles.isHelper(type)) {
+            List<Val> zeros = ObjectClass.of(type).fields().stream()
+                    .map(field -> zero(field.getType()))
+                    .toList();
+            arguments.add(0, call.machine().iteration.construct(call.with(zeros), type));
+            call.with(arguments).inline(call.files().constructor(type, call.descriptor()));
             return arguments.get(0);
         }
-        if (!allocated.type().isRecord()) {
-            return call.machine()
-                    .iteration
-                    .construct(
-                            call.with(
-                                    call.arguments().subList(1, call.arguments().size())),
-                            allocated.type());
+        if (!type.isRecord()) {
+            return call.machine().iteration.construct(call.with(arguments), type);
         }
         Call before = call.apart();
         Val made = record(call, allocated);
@@ -135,6 +124,9 @@ public final class Construction {
 
     /** What Java gives to a field that is not set. */
     static Val zero(Class<?> type) {
+        if (type == double.class) {
+            return ExactDoubles.constant(0);
+        }
         Term zero = type == boolean.class ? Literal.FALSE : Terms.integer(0);
         return type.isPrimitive() ? Val.of(zero, Constants.width(type)) : Val.Data.NULL;
     }

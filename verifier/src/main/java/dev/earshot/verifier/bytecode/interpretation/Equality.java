@@ -118,7 +118,12 @@ public final class Equality {
             return Literal.TRUE;
         }
         Call of = call.of("equals", EQUALS, List.of(a, b));
-        return call.term(Invocations.ofObject(of, Object.class), Sort.BOOL);
+        Call before = call.apart();
+        Val result = Invocations.ofObject(of, Object.class);
+        if (!call.heap().entrySet().containsAll(before.heap().entrySet())) {
+            throw call.refusal("an equals changes something, and the library need not call it; let it only compare");
+        }
+        return call.term(result, Sort.BOOL);
     }
 
     /**
@@ -353,7 +358,10 @@ public final class Equality {
         if (ordering instanceof ComparatorKey.By by) {
             Val left = call.applied(by.functional(), by.key(), call.path(), a);
             Val right = call.applied(by.functional(), by.key(), call.path(), b);
-            return compared(call, by.order(), boxed(by, left), boxed(by, right));
+            // the key of comparingInt and its like is compared as its box is
+            Type key = Type.getReturnType(Lambdas.functional(by.functional()));
+            Type box = Type.getType(Object.class);
+            return compared(call, by.order(), call.adapted(left, key, box), call.adapted(right, key, box));
         }
         if (ordering instanceof ComparatorKey.Reversed reversed) {
             return compared(call, reversed.order(), b, a);
@@ -373,10 +381,5 @@ public final class Equality {
 
     private static Term either(IntComparison comparison, Val first, Term same, Val second) {
         return Terms.or(Numbers.test(first, comparison, 0), Terms.and(same, Numbers.test(second, comparison, 0)));
-    }
-
-    /** The key of {@code comparingInt} and its like is compared as a number, as its box is. */
-    private static Val boxed(ComparatorKey.By by, Val key) {
-        return by.functional() == Function.class ? key : Convert.inBox(key);
     }
 }

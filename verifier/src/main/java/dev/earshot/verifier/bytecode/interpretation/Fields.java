@@ -1,8 +1,10 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Round;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldUses;
+import dev.earshot.verifier.bytecode.classes.Mentions;
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.purity.Assertions;
@@ -100,20 +102,29 @@ final class Fields {
         return value;
     }
 
-    /** Whether the array is not public, and other code of its nest that names it is no initialiser and writes no array. */
+    /** Whether the array is not public, no other initialiser reaches it, and its nest writes no array beside it. */
     private static boolean isOnlyRead(Step step, Field field) {
         for (ClassFiles.Code code :
                 step.machine().files.nest(field.getDeclaringClass()).toList()) {
             List<AbstractInsnNode> all = List.of(code.method().instructions.toArray());
-            boolean mayWrite = code.method().name.equals("<clinit>")
-                    ? code.owner() != field.getDeclaringClass()
-                    : all.stream()
+            boolean mayWrite = !code.method().name.equals("<clinit>")
+                    && all.stream()
                             .anyMatch(it -> it.getOpcode() >= Opcodes.IASTORE && it.getOpcode() <= Opcodes.SASTORE);
             if (mayWrite && !step.site().isIn(code) && all.stream().anyMatch(it -> FieldUses.uses(it, field, code))) {
                 return false;
             }
         }
-        return !Modifier.isPublic(field.getModifiers());
+        Set<String> reached = Mentions.ofInitialisers(step.machine().model.protocol, field.getDeclaringClass());
+        // another constant may hold the same array, or one of its rows
+        return !Modifier.isPublic(field.getModifiers())
+                && Stream.of(field.getDeclaringClass().getDeclaredFields())
+                        .filter(it -> Modifier.isStatic(it.getModifiers()) && !it.isSynthetic())
+                        .filter(it -> reached.contains(it.getName() + Type.getDescriptor(it.getType())))
+                        .noneMatch(it -> Parts.any(Constants.value(it, null), Fields::showsArray));
+    }
+
+    private static boolean showsArray(Object part) {
+        return part != null && (part.getClass().isArray() || (part instanceof List<?> && Parts.canChange(part)));
     }
 
     private static Val read(Step step, Val object, FieldInsnNode instruction) {

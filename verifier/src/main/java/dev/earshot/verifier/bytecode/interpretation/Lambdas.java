@@ -6,6 +6,7 @@ import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
+import java.io.Serializable;
 import java.lang.invoke.LambdaMetafactory;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InvocationTargetException;
@@ -53,6 +54,9 @@ public final class Lambdas {
         if (instruction.bsm.getName().equals("altMetafactory")) {
             int flags = (Integer) arguments[3];
             int next = 4;
+            if ((flags & LambdaMetafactory.FLAG_SERIALIZABLE) != 0) {
+                interfaces.add(Serializable.class);
+            }
             if ((flags & LambdaMetafactory.FLAG_MARKERS) != 0) {
                 int count = (Integer) arguments[next++];
                 for (int i = 0; i < count; i++) {

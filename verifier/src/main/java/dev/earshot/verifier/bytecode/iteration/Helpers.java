@@ -100,6 +100,8 @@ final class Helpers {
         } else if (!RoundProcess.class.isAssignableFrom(field.getType())) {
             call.heap()
                     .put(new StackFrame.Member(cell, field), Conditionals.join(guard, value, get(call, cell, field)));
+        } else if (field.isSynthetic() && !(value instanceof Val.Process)) {
+            throw new Unreadable("a local class captures null in place of a process; pass it what it needs");
         }
     }
 }

@@ -3,18 +3,23 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Picks;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Ranges;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Substitutions;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.IntegerRange;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.MailboxOperator.Kind;
 import dev.earshot.verifier.formula.MailboxOperator.Tie;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
+import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +63,12 @@ public final class Operators implements Picks.Operators {
         call.target().operators.stream()
                 .skip(known)
                 .forEach(each -> call.target().tentative.add(each.function()));
+        if (!chooses(kind)
+                && key.sort() == Sort.INT
+                && !IntegerRange.ofType(int.class).contains(Ranges.of(call.machine(), key))) {
+            // a method of the mailbox may share the operator, on a branch where the key has a narrower type
+            call.model().ranges().tell((Function) ((Apply) result).symbol(), BigInteger.class);
+        }
         return result;
     }
 

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Keys;
@@ -83,8 +84,21 @@ final class Store {
                         new Val.Clash("a collection outlives the lambda or iteration that made it; make it outside"));
     }
 
-    static Datum.Keyed keyed(Call call, Val reference) {
+    /** The content as a value. A sequence does not know the class of its list, but the reference does. */
+    private static Val asData(Call call, Val reference) {
         Val content = Lists.asData(call, read(call, reference));
+        Class<?> type = Casts.given(reference);
+        return type != null
+                        && type != Object.class
+                        && content.datum() instanceof Datum.Keyed list
+                        && list.origin().type() == List.class
+                ? new Val.Data(
+                        list.from(Datum.Origin.of(type).sharedWith(list.origin().sharers())))
+                : content;
+    }
+
+    static Datum.Keyed keyed(Call call, Val reference) {
+        Val content = asData(call, reference);
         if (content.target().datum() instanceof Datum.Keyed keyed) {
             return keyed;
         }
@@ -298,7 +312,7 @@ final class Store {
                     snapshot(where(call, either.condition()), either.then()),
                     snapshot(where(call, Terms.not(either.condition())), either.otherwise()));
         }
-        Val content = Lists.asData(call, read(call, value));
+        Val content = asData(call, value);
         return value.isReference() && content instanceof Val.Data data
                 ? new Val.Data(lent(data.datum(), lend(call, value, 0)))
                 : content;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Comparators. */
 final class ComparatorMeanings {
@@ -58,6 +59,12 @@ final class ComparatorMeanings {
             return order.ordering();
         }
         if (call.argument(index) instanceof Val.Lambda lambda) {
+            if (lambda.shape().interfaces().stream()
+                    .flatMap(type -> Stream.of(type.getMethods()))
+                    .anyMatch(it -> it.getDeclaringClass() != Comparator.class
+                            && it.getName().matches("reversed|thenComparing.*"))) {
+                throw call.refusal("a comparator overrides reversed or thenComparing; give that method another name");
+            }
             return new ComparatorKey.Written(lambda);
         }
         throw call.refusal("a comparator that is " + Describe.kind(call.argument(index))

@@ -7,6 +7,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
+import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.iteration.Operators;
@@ -49,7 +50,7 @@ final class MailboxMeanings {
         table.add(mailbox, "from(Pid)", MailboxMeanings::message);
         table.add(mailbox, "senders()", call -> set(q -> from(call, q)));
         table.add(mailbox, "where(Condition)", MailboxMeanings::part);
-        table.add(mailbox, "union(Term)", call -> combined(call, false));
+        table.add(mailbox, "union(Term)", unlessThrown(call -> combined(call, false), set(q -> Literal.FALSE)));
         table.add(mailbox, "intersection(Term)", call -> {
             requireSome(call, "…");
             return combined(call, true);
@@ -58,7 +59,8 @@ final class MailboxMeanings {
         table.add(
                 mailbox,
                 "countOf(Object)",
-                each((call, q) -> Terms.count(q, Terms.and(from(call, q), equal(call, q)))));
+                unlessThrown(
+                        each((call, q) -> Terms.count(q, Terms.and(from(call, q), equal(call, q)))), Val.integer(0)));
         table.add(mailbox, "exists(Condition)", each((call, q) -> Terms.exists(q, satisfying(call, q, false))));
         table.add(
                 mailbox,
@@ -83,6 +85,17 @@ final class MailboxMeanings {
                 "send(Pid, Object)",
                 call -> send(call, Terms.eq(call.term(1, Sort.PID), call.target().receiver), call.argument(2)));
         table.add(Outbox.class, "sendEach(Term)", MailboxMeanings::sendEach);
+    }
+
+    /** If code throws for every message, an obligation says that there is none, and the call still returns. */
+    private static Meaning unlessThrown(Meaning meaning, Val ofNone) {
+        return call -> {
+            try {
+                return meaning.of(call);
+            } catch (Machine.NeverReturns always) {
+                return ofNone;
+            }
+        };
     }
 
     /** The variable for the sender of a message; one for each depth of nesting, so that equal terms are built alike. */
@@ -207,7 +220,7 @@ final class MailboxMeanings {
             return Val.Poison.WORD;
         }
         Datum.Atom first = new Datum.Atom(call.term(key, Sort.INT), int.class);
-        Term largest = ranked(call, Kind.MAX, first, Terms.integer(1), q);
+        Term largest = Numbers.term(ranked(call, Kind.MAX, first, Terms.integer(1), q));
         Term among = Terms.and(from(call, q), Terms.eq(first.term(), largest));
         Term best = Operators.ofMailbox(
                 call, Kind.ARG_MAX, among, ordered(call, second).term(), Terms.integer(1), q);
@@ -241,15 +254,14 @@ final class MailboxMeanings {
                             plain ? List.of(Mailbox.class) : List.of(Mailbox.class, dev.earshot.specs.Term.class))
                     .of(call);
         }
-        Datum.Atom atom = ordered(call, key);
-        return Val.of(ranked(call, kind, atom, Terms.integer(1), q), atom.type());
+        return ranked(call, kind, ordered(call, key), Terms.integer(1), q);
     }
 
     /** An operator that gives one of the keys. */
-    private static Term ranked(Call call, Kind kind, Datum.Atom key, Term rank, Var q) {
+    private static Val ranked(Call call, Kind kind, Datum.Atom key, Term rank, Var q) {
         Term result = Operators.ofMailbox(call, kind, from(call, q), key.term(), rank, q);
         call.model().ranges().tell((Function) ((Apply) result).symbol(), key.type());
-        return result;
+        return Val.of(result, key.type());
     }
 
     private static Val smallest(Call call) {
@@ -262,8 +274,7 @@ final class MailboxMeanings {
         if (key instanceof Val.Poison) {
             return key;
         }
-        Datum.Atom atom = ordered(call, key);
-        return Val.of(ranked(call, Kind.SMALLEST, atom, rank, q), atom.type());
+        return ranked(call, Kind.SMALLEST, ordered(call, key), rank, q);
     }
 
     /** What is compared, which must have an order. */

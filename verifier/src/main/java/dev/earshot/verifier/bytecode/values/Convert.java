@@ -57,11 +57,6 @@ public final class Convert {
         return Val.integer(integer(value));
     }
 
-    /** An int or a long in its box. */
-    public static Val inBox(Val value) {
-        return value instanceof Val.Poison ? value : boxed(value, value.size() == 2 ? Type.LONG_TYPE : Type.INT_TYPE);
-    }
-
     /** The integer in a value that is one. */
     public static Term integer(Val value) {
         if (value instanceof Val.Gathered) {

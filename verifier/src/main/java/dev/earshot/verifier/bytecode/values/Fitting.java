@@ -45,6 +45,7 @@ public final class Fitting {
             }
             return value instanceof Datum.Keyed given
                     && given.origin().family() == keyed.origin().family()
+                    && keyed.type().isAssignableFrom(given.origin().type())
                     && fits(keyed.key(), given.key())
                     && keyed.content()
                             .map(content -> fits(content, given.value()))
@@ -58,8 +59,9 @@ public final class Fitting {
 
     private static boolean fits(Layout.Plain plain, Datum.Atom atom) {
         Sort sort = atom.term().sort();
-        boolean isBoxed = sort == Sort.INT && !plain.type().isPrimitive();
-        return sort.equals(plain.function().result()) && (!isBoxed || Convert.box(atom.type()) == plain.type());
+        boolean hasClass =
+                plain.type().isEnum() || (sort == Sort.INT && !plain.type().isPrimitive());
+        return sort.equals(plain.function().result()) && (!hasClass || Convert.box(atom.type()) == plain.type());
     }
 
     private static boolean fits(Layout.Product product, Datum.Product given) {
