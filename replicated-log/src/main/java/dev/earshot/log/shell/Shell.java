@@ -16,6 +16,7 @@ import dev.earshot.log.store.DiskStore;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.Store;
 import dev.earshot.log.store.Volume;
+import dev.earshot.runtime.codec.AliasCodec;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
 import java.io.UncheckedIOException;
@@ -86,6 +87,7 @@ public final class Shell implements Ports, Network.Listener {
                         Volume.of(folder),
                         name,
                         setup.identity(),
+                        AliasCodec.isNeeded(setup.protocol().protocol()),
                         random::nextLong,
                         new Syncer(syncer, loop),
                         this::synced,

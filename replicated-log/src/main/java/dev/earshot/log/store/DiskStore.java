@@ -110,12 +110,31 @@ public final class DiskStore implements Store, Upkeep {
             Executor syncer,
             Runnable onSynced,
             long segmentBytes) {
+        return open(volume, member, identity, false, random, syncer, onSynced, segmentBytes);
+    }
+
+    /** The same for a protocol whose states may have aliases. Its store has format 2 before the first is written. */
+    public static DiskStore open(
+            Volume volume,
+            String member,
+            Identity identity,
+            boolean hasAliases,
+            LongSupplier random,
+            Executor syncer,
+            Runnable onSynced,
+            long segmentBytes) {
         if (segmentBytes < 16 << 10 || segmentBytes > 1 << 30) {
             throw new IllegalArgumentException("a segment has from 16 KiB to 1 GiB, not " + segmentBytes + " bytes");
         }
         try {
             Meta meta = claim(volume, member, identity, random);
-            return new DiskStore(volume, meta, random.getAsLong() | 1, syncer, onSynced, segmentBytes);
+            return new DiskStore(
+                    volume,
+                    hasAliases ? meta.withAliases() : meta,
+                    random.getAsLong() | 1,
+                    syncer,
+                    onSynced,
+                    segmentBytes);
         } catch (IOException | RuntimeException e) {
             try {
                 volume.close();

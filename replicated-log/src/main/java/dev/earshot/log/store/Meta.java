@@ -17,11 +17,13 @@ import java.util.function.LongSupplier;
 /**
  * The file that says whose a store is, and which files it must have.
  *
+ * @param format 2 if stored states may end with aliases, which a release that reads only 1 would drop
  * @param secret a random number in the tags of blocks, so that no command can pass for a block
  * @param segments by file name, the offset up to which each is known to be synced
  * @param snapshots by the {@linkplain Snapshots key} of a log, the least slot that its snapshot must have
  */
 record Meta(
+        int format,
         long disk,
         long secret,
         String member,
@@ -32,7 +34,7 @@ record Meta(
     static final String FILE = "meta";
     static final String NEXT = "meta.next";
     private static final long MAGIC = 0x45617273_684c6f67L;
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
     private static final int ENVELOPE = Long.BYTES + 2 * Integer.BYTES;
     private static final int LARGEST = 1 << 28;
 
@@ -40,7 +42,8 @@ record Meta(
     static Meta blank(String member, Identity identity, LongSupplier random) {
         long drawn = random.getAsLong();
         long disk = drawn == 0 ? 1 : drawn;
-        return new Meta(disk, random.getAsLong(), member, identity, new TreeMap<>(), new TreeMap<>(), new Marks(disk));
+        return new Meta(
+                1, disk, random.getAsLong(), member, identity, new TreeMap<>(), new TreeMap<>(), new Marks(disk));
     }
 
     /** Reads the file, or refuses its format. */
@@ -57,10 +60,10 @@ record Meta(
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.array(), 0, end));
         long magic = in.readLong();
         int format = in.readInt();
-        if (magic != MAGIC || format != FORMAT) {
+        if (magic != MAGIC || format < 1 || format > FORMAT) {
             throw refusal(
                     volume,
-                    "has format " + format + ", and this Earshot reads format " + FORMAT
+                    "has format " + format + ", and this Earshot reads formats 1 to " + FORMAT
                             + "; keep the folder, and use the release that wrote it or a later one");
         }
         String owner = in.readUTF();
@@ -71,7 +74,8 @@ record Meta(
             throw new DamageException(volume, FILE, 0, "is malformed: " + e.getMessage());
         }
         long disk = in.readLong();
-        return new Meta(disk, in.readLong(), owner, identity, readTable(in), readTable(in), Marks.read(disk, in));
+        return new Meta(
+                format, disk, in.readLong(), owner, identity, readTable(in), readTable(in), Marks.read(disk, in));
     }
 
     /** The same for this member and protocol, unless it refuses them. */
@@ -85,7 +89,12 @@ record Meta(
         own.difference(identity).ifPresent(difference -> {
             throw refusal(volume, "was written for another group or protocol (keep the folder): " + difference);
         });
-        return new Meta(disk, secret, member, own, segments, snapshots, marks);
+        return new Meta(format, disk, secret, member, own, segments, snapshots, marks);
+    }
+
+    /** The same in the format that has aliases. */
+    Meta withAliases() {
+        return new Meta(FORMAT, disk, secret, member, identity, segments, snapshots, marks);
     }
 
     static RefusedException refusal(Volume volume, String why) {
@@ -97,7 +106,7 @@ record Meta(
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeLong(MAGIC);
-        out.writeInt(FORMAT);
+        out.writeInt(format);
         out.writeUTF(member);
         out.writeInt(identity.bytes().length);
         out.write(identity.bytes());

@@ -2,18 +2,24 @@ package dev.earshot.log.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.log.LogHost;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Mark;
+import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a killed member in format 1, and the identity that it had. They are never written again. */
+/** The files of a killed member in each format, and the identity that it had. They are never written again. */
 class FrozenStoreTest {
     @Test
     void a_store_of_format_1_opens_whole() throws IOException {
@@ -48,6 +54,49 @@ class FrozenStoreTest {
             assertThat(store.marks().has(new Mark(42, 43, end + 1))).isFalse();
             assertThat(store.marks().isCopy()).isTrue();
         }
+    }
+
+    @Test
+    void a_store_of_format_2_opens_with_its_aliases() throws IOException {
+        SimulatedVolume volume = new SimulatedVolume(1);
+        Identity identity = unpack("format-2.zip", volume);
+        var codecs = SlotProtocol.of(Protocol.of(AliasedVotes<Batch>::new)).codecs();
+
+        try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
+            Entry.Voted voted = (Entry.Voted) store.recover("a").get(1);
+            List<Object> lists = Arrays.stream(codecs.readState(voted.state(), voted.values()))
+                    .filter(List.class::isInstance)
+                    .toList();
+
+            assertThat(lists.get(0)).isEqualTo(voted.values()).isSameAs(lists.get(1));
+            assertThat(Meta.read(volume).format()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void a_store_of_format_1_gets_format_2_before_it_takes_aliases() throws IOException {
+        SimulatedVolume volume = new SimulatedVolume(1);
+        Identity identity = unpack("format-1.zip", volume);
+
+        try (DiskStore store =
+                DiskStore.open(volume, "p0", identity, true, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
+            assertThat(Meta.read(volume).format()).isEqualTo(2);
+            assertThat(store.recover("idle")).containsExactly(Samples.FOUNDED);
+        }
+    }
+
+    @Test
+    void only_a_protocol_with_mutable_fields_writes_format_2(@TempDir Path plain, @TempDir Path aliased)
+            throws IOException {
+        LogHost.builder().directory(plain).local(1).close();
+        LogHost.builder()
+                .protocol(AliasedVotes::new)
+                .directory(aliased)
+                .local(1)
+                .close();
+
+        assertThat(Meta.read(Volume.toRead(plain.resolve("p0"))).format()).isEqualTo(1);
+        assertThat(Meta.read(Volume.toRead(aliased.resolve("p0"))).format()).isEqualTo(2);
     }
 
     private static Identity unpack(String name, Volume volume) throws IOException {

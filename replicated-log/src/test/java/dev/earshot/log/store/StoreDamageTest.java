@@ -257,7 +257,7 @@ class StoreDamageTest {
 
     @Test
     void a_later_format_is_refused_as_such_whatever_files_it_has() throws IOException {
-        ByteBuffer meta = ByteBuffer.wrap(read("meta")).putInt(8, 2);
+        ByteBuffer meta = ByteBuffer.wrap(read("meta")).putInt(8, 3);
         replace(
                 "meta",
                 meta.putInt(meta.limit() - 4, Block.checksum(meta, 0, meta.limit() - 4))
@@ -267,7 +267,7 @@ class StoreDamageTest {
         assertRefused(
                 "p0",
                 IDENTITY,
-                "has format 2, and this Earshot reads format 1; keep the folder, and use the release that wrote it or a"
+                "has format 3, and this Earshot reads formats 1 to 2; keep the folder, and use the release that wrote it or a"
                         + " later one");
     }
 
