@@ -6,7 +6,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The wall clocks of a host and of the members whose frames it gets. All times are milliseconds. */
+/**
+ * The wall clocks of a host and of the members whose frames it gets. All times are milliseconds.
+ *
+ * <p>A frame may be late, so its reading is only a lower bound. The answer to an <i>echo</i> gives an upper bound too,
+ * since it was read after the echo left. Echoes are sent after a pause, and while a clock differs from this member's.
+ */
 public final class Clocks {
     /** The reading of a member whose frames have none, as before version 2 of the wire. */
     static final long UNTOLD = 0;
@@ -15,7 +20,11 @@ public final class Clocks {
 
     private static final long MILLI = 1_000_000;
 
+    /** A clock that keeps jumping is wrong, so no more jumps in a row are taken for suspends. */
+    private static final int MOST_JUMPS = 3;
+
     private final String name;
+
     private final LongSupplier nanos;
     private final LongSupplier millis;
     private final Consumer<String> notices;
@@ -27,9 +36,22 @@ public final class Clocks {
     private long monotonic;
     private long steadyNanos;
 
+    /** When the steady clock may last have missed some time, or -1. */
+    private long pausedAt = -1;
+
+    /** The prefix of echoes and its number, which differ after each start and pause. */
+    private String echo;
+
+    private long epoch;
+    private long jumpedAt;
+    private int jumps;
+
     /** Those of a host that calls {@link #readOwn} several times in each timeout, which is in nanoseconds. */
-    public Clocks(String name, LongSupplier nanos, LongSupplier millis, Consumer<String> notices, long timeout) {
+    public Clocks(
+            String name, long boot, LongSupplier nanos, LongSupplier millis, Consumer<String> notices, long timeout) {
         this.name = name;
+        epoch = boot;
+        echo = "#" + Long.toHexString(boot) + "@";
         this.nanos = nanos;
         this.millis = millis;
         this.notices = notices;
@@ -44,6 +66,7 @@ public final class Clocks {
         monotonic += gap;
         if (gap < 0 || gap > longestGap) {
             others.clear();
+            paused();
             own = new WallClock(millis.getAsLong(), steadyNanos / MILLI);
         } else {
             steadyNanos += gap;
@@ -55,31 +78,91 @@ public final class Clocks {
     public long readOwn() {
         long now = steady();
         if (own.read(millis.getAsLong(), now)) {
-            // after a suspend, all other clocks will seem to jump too
-            for (WallClock other : others.values()) {
-                if (other != null) {
-                    other.expectRise(now);
-                }
+            jumps = now - jumpedAt > WallClock.SETTLING ? 1 : jumps + 1;
+            jumpedAt = now;
+            if (jumps <= MOST_JUMPS) {
+                suspectSuspend();
             }
         }
         return now;
     }
 
+    private void paused() {
+        pausedAt = steadyNanos / MILLI;
+        echo = "#" + Long.toHexString(++epoch) + "@";
+    }
+
+    private void suspectSuspend() {
+        paused();
+        for (WallClock other : others.values()) {
+            if (other != null && other.isFresh) {
+                other.isFresh = false;
+                other.lastFresh = other.at(0);
+            }
+        }
+    }
+
     /** Takes the time in a member's frame. */
     public void heard(String member, long reading) {
-        long now = steady();
-        WallClock clock = others.get(member);
+        long now = readOwn();
         if (reading == UNTOLD) {
             others.put(member, null);
-        } else if (clock == null) {
-            clock = new WallClock(reading, now);
-            // the first frames may have waited while this member started
-            clock.expectRise(now);
-            others.put(member, clock);
-        } else {
-            clock.read(reading, now);
-            report(member, clock, now);
+            return;
         }
+        WallClock clock = others.get(member);
+        if (clock == null) {
+            clock = new WallClock(reading, now);
+            others.put(member, clock);
+        }
+        if (!clock.isFresh) {
+            clock.expectRise(now);
+        }
+        clock.read(reading, now);
+        clock.agrees = Math.abs(reading - own.unsettled(now)) <= WallClock.TOLERANCE;
+        if (clock.agrees) {
+            clock.ceiling = own.unsettled(0);
+            clock.isFresh |= pausedAt < 0;
+        }
+        report(member, clock, now);
+    }
+
+    /** Whether to send the member an echo. */
+    public boolean wantsEcho(String member) {
+        WallClock clock = others.get(member);
+        return clock != null && !(clock.isFresh && clock.agrees);
+    }
+
+    /** The name of the log in an echo that leaves now. */
+    public String echo() {
+        return echo + steady();
+    }
+
+    /** The frame with this reading says that the member has no such log. Returns whether that makes its clock count. */
+    public boolean answered(String member, String log, long reading) {
+        WallClock clock = others.get(member);
+        String number = log.startsWith(echo) ? log.substring(echo.length()) : "";
+        if (clock == null || !number.matches("\\d{1,18}")) {
+            return false;
+        }
+        clock.ceiling = reading - Long.parseLong(number);
+        if (clock.isFresh) {
+            return false;
+        }
+        clock.isFresh = true;
+        // unless this clock has jumped too, there was no suspend, and what is known of the others still holds
+        boolean hasJumped = clock.ceiling > clock.lastFresh + WallClock.TOLERANCE;
+        for (WallClock other : others.values()) {
+            if (other != null) {
+                other.isFresh |= !hasJumped && other.lastFresh != Long.MIN_VALUE;
+                other.lastFresh = Long.MIN_VALUE;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the start or a pause is so recent that more clocks may yet be heard. */
+    boolean isSettling(long now) {
+        return now - pausedAt <= WallClock.SETTLING;
     }
 
     private void report(String member, WallClock clock, long now) {
@@ -100,15 +183,16 @@ public final class Clocks {
     }
 
     boolean hasHeard(String member) {
-        return isSelf(member) || others.containsKey(member);
+        WallClock clock = others.get(member);
+        return clock == null ? isSelf(member) || others.containsKey(member) : clock.isFresh;
     }
 
     long own(long now) {
         return own.at(now);
     }
 
-    long of(String member, long now) {
+    long of(String member, long now, boolean atMost) {
         WallClock clock = isSelf(member) ? own : others.get(member);
-        return clock == null ? UNTOLD : clock.at(now);
+        return clock == null ? UNTOLD : atMost ? clock.atMost(now) : clock.at(now);
     }
 }

@@ -13,10 +13,16 @@ import java.util.function.Supplier;
  * <p>That is the <i>date</i>, which the clocks of a majority of the voters have reached. If the log's time is beyond the
  * date, it can neither fall nor wait. It is then <i>carried</i> on by the steady clock, a little slower, so that the date
  * gains on it.
+ *
+ * <p>Where the clocks leave the date open, the time takes the earlier one, so that no key ends early. It may then jump
+ * forward later, so new keys are prolonged by the <i>doubt</i>: how much later the date may be.
  */
 public final class LogClock {
     /** Carried time loses one part in so many. */
     private static final long SLEW = 1000;
+
+    /** A clock that is further ahead of the log than a day is taken to be wrong. */
+    private static final long MOST_DOUBT = 86_400_000;
 
     /** A majority of the clocks shows at least the first, and a majority at most the second. */
     private record Range(long earliest, long latest) {}
@@ -27,7 +33,9 @@ public final class LogClock {
     private long applied;
     private long anchor;
     private long anchoredAt;
+    private long doubt;
     private boolean hasProposed;
+    private long[] readings = {};
 
     /** That of a log with these voters. */
     public LogClock(Clocks clocks, Supplier<List<Seat>> voters, Predicate<String> isReachable) {
@@ -36,10 +44,22 @@ public final class LogClock {
         this.isReachable = isReachable;
     }
 
-    /** Whether a majority of the voters was heard. Until then, this member cannot judge its own clock. */
+    /** Whether a majority of the voters was heard. If their clocks differ, the others get a moment to speak too. */
     public boolean isKnown() {
-        clocks.steady();
-        return hasMajority();
+        long now = clocks.readOwn();
+        return hasMajority() && !(clocks.isSettling(now) && doubt(time(now), now) > WallClock.TOLERANCE);
+    }
+
+    /** How far the time that was last proposed may be behind the date. */
+    public long doubt() {
+        return doubt;
+    }
+
+    private long doubt(long time, long now) {
+        long latest = range(now, true).latest();
+        long behind = latest - Math.max(time, applied);
+        boolean isOwn = time == clocks.own(now) && behind <= WallClock.TOLERANCE;
+        return isOwn || behind < 0 || behind > MOST_DOUBT ? 0 : behind;
     }
 
     private boolean hasMajority() {
@@ -79,6 +99,7 @@ public final class LogClock {
             anchoredAt = now;
         }
         hasProposed = true;
+        doubt = doubt(time, now);
         return time;
     }
 
@@ -90,7 +111,7 @@ public final class LogClock {
     /** How far the log's time is ahead of the date; 0 if late frames could explain it. */
     public long skew() {
         long now = clocks.readOwn();
-        long skew = hasMajority() ? time(now) - date(range(now), now, true) : 0;
+        long skew = hasMajority() ? time(now) - date(range(now, false), now, true) : 0;
         return skew > Clocks.FAR ? skew : 0;
     }
 
@@ -99,7 +120,7 @@ public final class LogClock {
         if (!hasMajority()) {
             return carried;
         }
-        Range range = range(now);
+        Range range = range(now, false);
         long date = date(range, now, !hasProposed);
         // late frames make the other clocks seem behind
         long limit = Math.max(range.latest(), Math.min(clocks.own(now), range.latest() + Clocks.FAR));
@@ -121,12 +142,13 @@ public final class LogClock {
         return Math.abs(clocks.own(now) - date) <= WallClock.TOLERANCE ? clocks.own(now) : date;
     }
 
-    private Range range(long now) {
+    /** A voter that is down counts as it was last heard, which settles which of two other clocks is wrong. */
+    private Range range(long now, boolean atMost) {
         List<Seat> all = voters.get();
-        long[] readings = new long[all.size()];
+        readings = readings.length < all.size() ? new long[all.size()] : readings;
         int count = 0;
         for (Seat voter : all) {
-            long reading = counts(voter.name()) ? clocks.of(voter.name(), now) : Clocks.UNTOLD;
+            long reading = clocks.hasHeard(voter.name()) ? clocks.of(voter.name(), now, atMost) : Clocks.UNTOLD;
             if (reading != Clocks.UNTOLD) {
                 readings[count++] = reading;
             }

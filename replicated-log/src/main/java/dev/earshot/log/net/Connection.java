@@ -126,9 +126,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void attach(Address address, String holder, Runnable then) {
         channel.pipeline().addLast(this);
-        timer = channel.eventLoop()
-                .schedule(
-                        () -> close("no hello came"), Math.max(HELLO_NANOS, 2 * self.timeout()), TimeUnit.NANOSECONDS);
+        awaitHello();
         onClose(this::stopTimer);
         self.tls()
                 .ifPresentOrElse(
@@ -151,9 +149,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
             if (!connected.isSuccess()) {
                 close("nothing accepts it");
             } else {
+                // on a long link, TLS and the hello need all of their time
+                awaitHello();
                 send(own.write());
             }
         });
+    }
+
+    private void awaitHello() {
+        stopTimer();
+        timer = channel.eventLoop()
+                .schedule(
+                        () -> close("no hello came"), Math.max(HELLO_NANOS, 2 * self.timeout()), TimeUnit.NANOSECONDS);
     }
 
     private void stopTimer() {

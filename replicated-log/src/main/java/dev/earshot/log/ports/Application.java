@@ -12,6 +12,14 @@ public interface Application {
     /** Applies a command, and returns its answer. */
     byte[] apply(byte[] command);
 
+    /**
+     * Returns the command with its relative deadlines so many milliseconds later. The leader proposes the result instead
+     * while the log's time may be that far behind. It must not throw, or change the argument.
+     */
+    default byte[] prolong(byte[] command, long millis) {
+        return command;
+    }
+
     /** A hash of the state that is the same at all members after the same commands. */
     long digest();
 

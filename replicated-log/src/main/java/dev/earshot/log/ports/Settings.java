@@ -26,6 +26,11 @@ public record Settings(long timeout, long patience, double drift, long snapshotB
         return timeout / 8;
     }
 
+    /** The longest that an answer takes while round trips and syncs stay below the timeout, with a margin. */
+    public long longestAnswer() {
+        return 4 * timeout;
+    }
+
     /** How long a member promises to follow only the holder of a lease. */
     public long promise() {
         return timeout / 2;

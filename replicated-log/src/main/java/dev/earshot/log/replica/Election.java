@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * was paused or is cut off disturbs nobody.
  */
 final class Election {
+    private record Canvass(long at, Set<String> supporters) {}
+
     private final Host host;
     private final State state;
     private final Peers peers;
-    private final Set<String> supporters = new HashSet<>();
+
+    /** The open canvasses by their nonces. On a long link, several more begin before one is answered. */
+    private final Map<Long, Canvass> canvasses = new HashMap<>();
 
     /** The voters whose removal or demotion this member has proposed, each with the last slot that can hold it. */
     private final Map<String, Long> leaving = new HashMap<>();
@@ -30,7 +34,7 @@ final class Election {
     /** The driver that the present attempt is to replace. */
     private @Nullable Seat missed;
 
-    private long nonce;
+    private @Nullable String supported;
     private long canvassAt;
     private boolean hasWon;
     private long wonUntil;
@@ -124,23 +128,25 @@ final class Election {
         int rank = state.membership.head().process(host.name, host.disk);
         if (rank < 0 || isSelf(driver) || isAble(driver)) {
             missed = null;
-            nonce = 0;
+            supported = null;
+            canvasses.clear();
             return false;
         }
         if (!driver.equals(missed)) {
             missed = driver;
             hasWon = false;
-            nonce = 0;
+            canvasses.clear();
             // in turn, so that candidates seldom meet
             canvassAt = later(canvassAt, host.now() + Math.min(Math.max(rank - 1, 0), 3) * 2L * host.settings.retry());
         }
         if (host.now() - canvassAt >= 0 && isQuorate()) {
-            nonce = host.ports.random() | 1;
-            supporters.clear();
-            supporters.add(host.name);
+            long nonce = host.ports.random() | 1;
+            Set<String> supporters = new HashSet<>(List.of(host.name));
+            canvasses.values().removeIf(it -> host.now() - it.at() > host.settings.longestAnswer());
+            canvasses.put(nonce, new Canvass(host.now(), supporters));
             peers.broadcast(new Message.Canvass(nonce));
             canvassAt = host.now() + host.settings.retry();
-            count();
+            count(supporters);
         }
         return true;
     }
@@ -151,28 +157,35 @@ final class Election {
 
     /** Supports a member that is not behind if the leader is missed here too. Says whether it did. */
     boolean canvassed(Peer by, Message.Canvass canvass) {
-        if (by.commit < state.slot || isAble(state.membership.driver()) || isCandidate()) {
+        Membership.Era era = state.membership.head();
+        boolean isEarlier = era.process(by.name(), by.contact.disk) < era.process(host.name, host.disk);
+        if (by.commit < state.slot || isAble(state.membership.driver()) || (isCandidate() && !isEarlier)) {
             return false;
         }
         peers.send(by, new Message.Support(canvass.nonce()));
         long timeout = host.settings.timeout();
-        canvassAt = host.now() + timeout / 4 + Math.floorMod(host.ports.random(), timeout / 2);
+        // a candidate that asks again is still at work, and will ask once more within a timeout
+        canvassAt = host.now()
+                + (by.name().equals(supported) ? timeout : timeout / 4)
+                + Math.floorMod(host.ports.random(), timeout / 2);
+        supported = by.name();
         // of two whose canvasses cross, only the later in turn withdraws; otherwise neither would win
-        Membership.Era era = state.membership.head();
-        if (era.process(by.name(), by.contact.disk) < era.process(host.name, host.disk)) {
-            nonce = 0;
+        if (isEarlier) {
+            hasWon = false;
+            canvasses.clear();
         }
         return true;
     }
 
     void supported(Peer by, Message.Support support) {
-        if (support.nonce() == nonce && state.membership.head().process(by.name(), by.contact.disk) >= 0) {
-            supporters.add(by.name());
-            count();
+        Canvass canvass = canvasses.get(support.nonce());
+        if (canvass != null && state.membership.head().process(by.name(), by.contact.disk) >= 0) {
+            canvass.supporters().add(by.name());
+            count(canvass.supporters());
         }
     }
 
-    private void count() {
+    private void count(Set<String> supporters) {
         if (supporters.size() >= state.membership.head().majority()) {
             hasWon = true;
             wonUntil = host.now() + 2 * host.settings.timeout();

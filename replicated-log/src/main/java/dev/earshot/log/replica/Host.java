@@ -10,6 +10,7 @@ import dev.earshot.log.ports.Ports;
 import dev.earshot.log.ports.Settings;
 import dev.earshot.log.repair.RollbackGuard;
 import dev.earshot.log.repair.ScrubSchedule;
+import dev.earshot.log.repair.SyncTimes;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.Entry;
@@ -50,6 +51,7 @@ public final class Host {
     final Store store;
     final Ports ports;
     final Clocks clocks;
+    final SyncTimes syncs;
     final @Nullable SlotObserver observer;
     final ReferenceCodecs<Batch> codecs;
     final Batch takeover;
@@ -82,7 +84,6 @@ public final class Host {
     private long wanted;
     private long asked;
     private long synced;
-    private long diskProgressAt;
 
     /**
      * A member without logs.
@@ -103,7 +104,7 @@ public final class Host {
         this.protocol = protocol;
         this.store = store;
         this.ports = ports;
-        clocks = new Clocks(name, ports::now, ports::millis, ports::inform, settings.timeout());
+
         this.observer = observer;
         codecs = protocol.codecs();
         allowsLeases = protocol.allowsLeases();
@@ -113,9 +114,10 @@ public final class Host {
         guard = new RollbackGuard(store.upkeep(), this::reconnected);
         scrubs = new ScrubSchedule(store.upkeep(), ports);
         boot = ports.random() | 1;
+        clocks = new Clocks(name, boot, ports::now, ports::millis, ports::inform, settings.timeout());
         now = ports.now();
         nextTick = now;
-        diskProgressAt = now;
+        syncs = new SyncTimes(name, settings.timeout(), ports::inform);
         this.founders.forEach((founder, address) -> {
             if (!founder.equals(name)) {
                 ports.locate(founder, address);
@@ -185,6 +187,9 @@ public final class Host {
             Replica replica = replicas.get(packet.log());
             if (replica == null && packet.messages().equals(ABSENT)) {
                 contact.transit.absent(packet.log(), now);
+                if (clocks.answered(from, packet.log(), frame.millis())) {
+                    awake.forEach(scheduler);
+                }
             } else if ((replica == null || !replica.receive(contact, packet))
                     && !packet.messages().equals(ABSENT)) {
                 contact.refusals.add(new Packet(packet.log(), 0, -1, 0, 0, 0, ABSENT));
@@ -224,7 +229,7 @@ public final class Host {
         long durable = store.synced();
         if (durable > synced) {
             synced = durable;
-            diskProgressAt = now;
+            syncs.ended(asked > synced, now);
             waitingForDisk.forEach(this::schedule);
             waitingForDisk.removeIf(replica -> replica.ticket <= synced);
         }
@@ -240,7 +245,9 @@ public final class Host {
         }
         flush();
         if (wanted > asked) {
-            diskProgressAt = asked == synced ? now : diskProgressAt;
+            if (wanted > synced) {
+                syncs.requested(now);
+            }
             asked = wanted;
             store.sync();
         }
@@ -281,6 +288,10 @@ public final class Host {
             contact.urgent |= !contact.sentSinceTick && (contact.seats > 0 || hears(contact));
             contact.sentSinceTick = false;
             contact.urgent |= contact.reachable && contact.transit.tick(now);
+            if (contact.reachable && contact.seats > 0 && clocks.wantsEcho(contact.name)) {
+                contact.refusals.add(new Packet(clocks.echo(), 0, -1, 0, 0, 0, List.of()));
+                contact.urgent = true;
+            }
         }
         for (String log : store.overdue()) {
             Replica replica = replicas.get(log);
@@ -319,7 +330,7 @@ public final class Host {
 
     private void flush() {
         boolean overdue = lingers && now - lingersUntil >= 0;
-        boolean diskWorks = !guard.isHeld() && (asked <= synced || now - diskProgressAt <= settings.timeout());
+        boolean diskWorks = !guard.isHeld() && !syncs.isStalled(now);
         lingers = false;
         for (Contact contact : contacts) {
             if (!contact.urgent && !(overdue && !contact.pending.isEmpty())) {

@@ -34,6 +34,11 @@ final class Peer {
     /** The last slot in which its message came before the decision. */
     long helpedIn;
 
+    /** While it lacks its seat: the last slot that the leader had applied at that time. */
+    long goal = Long.MAX_VALUE;
+
+    long goalAt;
+
     Peer(Contact contact, Peers owner, long now) {
         this.contact = contact;
         this.owner = owner;

@@ -155,9 +155,16 @@ final class Progress {
         }
     }
 
-    /** The leader seats a member that is joining or has a new disk, when it has what was applied at the last tick. */
+    /** The leader seats a member that is joining or has a new disk, when it has what was applied one answer ago. */
     private void seatIfCaughtUp(Peer peer) {
-        if (peer.commit >= slotAtTick && lacksSeat(peer) && election.isSelf(state.membership.driver())) {
+        if (!lacksSeat(peer) || !election.isSelf(state.membership.driver())) {
+            return;
+        }
+        if (peer.goal > slotAtTick || host.now() - peer.goalAt > host.settings.longestAnswer()) {
+            peer.goal = slotAtTick;
+            peer.goalAt = host.now();
+        }
+        if (peer.commit >= peer.goal) {
             proposals.add(new Part.Seated(peer.name(), peer.contact.disk));
         }
     }

@@ -98,15 +98,16 @@ final class Proposals {
         if (state.level < State.LEVEL && allAreUpgraded()) {
             parts.add(new Part.Upgraded());
         }
+        long time = clock.propose();
         seated.clear();
         dueAt = host.now() + Math.min(PACE, host.settings.retry() / 16);
         for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {
             Chunk chunk = chunks.removeFirst().chunk();
             bytes -= chunk.weight();
             proposed.add(new Proposed(slot, new Key(chunk.session(), chunk.number())));
-            parts.add(election.vetted(chunk));
+            parts.add(state.prolonged(election.vetted(chunk), clock.doubt()));
         }
-        return new Batch(clock.propose(), nonce++, host.name, parts);
+        return new Batch(time, nonce++, host.name, parts);
     }
 
     private boolean allAreUpgraded() {

@@ -94,7 +94,11 @@ final class Reads {
         // a majority has ended the poll, and later replies still strengthen its lease
         Poll asked = poll != null && poll.number == probed.number() ? poll : lease;
         if (asked != null && asked.number == probed.number()) {
-            asked.replies.putIfAbsent(from.name(), new Reply(from.contact.disk, probed.touched(), probed.promise()));
+            // any reply will do, and under steady writes only an early one is ever caught up with
+            asked.replies.merge(
+                    from.name(),
+                    new Reply(from.contact.disk, probed.touched(), probed.promise()),
+                    (old, reply) -> reply.disk() != old.disk() || reply.touched() < old.touched() ? reply : old);
         }
     }
 
@@ -151,8 +155,9 @@ final class Reads {
     private void ask(Poll asked) {
         for (Peer peer : peers.all()) {
             Reply reply = asked.replies.get(peer.name());
-            if (peer.isMember && peer.contact.reachable && (reply == null || reply.disk() != peer.contact.disk)) {
-                asked.replies.remove(peer.name());
+            // a member that has restarted may have forgotten the slots that it named
+            boolean isOpen = reply == null || reply.disk() != peer.contact.disk || reply.touched() > state.slot;
+            if (peer.isMember && peer.contact.reachable && isOpen) {
                 peers.send(peer, new Message.Probe(asked.number, asked.asksLease));
             }
         }
@@ -166,11 +171,6 @@ final class Reads {
                     "no majority of the members confirmed the read within " + host.settings.patience() / 1_000_000
                             + " ms; see whether they are up");
         } else if (poll != null && host.now() - poll.askedAt >= host.settings.retry()) {
-            // a member that has restarted may have forgotten the slots that it named
-            poll.replies
-                    .entrySet()
-                    .removeIf(it ->
-                            it.getValue().touched() > state.slot && !it.getKey().equals(host.name));
             ask(poll);
         }
     }

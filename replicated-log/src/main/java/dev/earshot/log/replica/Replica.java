@@ -180,6 +180,11 @@ public final class Replica {
                 : Diagnosis.of(host.name, position(), host.heard());
     }
 
+    /** A line for the operator if this member's disk is slow; otherwise empty. */
+    public String diskWarning() {
+        return host.syncs.warning(host.ports.now());
+    }
+
     /**
      * Opens a snapshot of this slot or a later one; null while that is being written.
      *

@@ -111,8 +111,20 @@ public final class State {
         membership.passed(slot);
     }
 
+    /** The chunk with the relative deadlines of its commands so many milliseconds later. */
+    Chunk prolonged(Chunk chunk, long millis) {
+        if (millis == 0 || chunk.kind() != Chunk.Kind.COMMAND) {
+            return chunk;
+        }
+        byte[][] commands = Arrays.stream(chunk.commands())
+                .map(it -> application.prolong(it, millis))
+                .toArray(byte[][]::new);
+        return Chunk.of(chunk.session(), chunk.born(), chunk.number(), chunk.acknowledged(), chunk.kind(), commands);
+    }
+
     private Answers execute(Chunk chunk) {
-        return sessions.apply(chunk, slot, index + 1, bytes -> {
+        SessionTable.Answering answering = sessions.begin(chunk, slot, index + 1);
+        for (byte[] bytes : chunk.commands()) {
             byte[] answer = switch (chunk.kind()) {
                 case COMMAND -> command(bytes);
                 case CHANGE -> change(bytes);
@@ -120,8 +132,9 @@ public final class State {
             };
             index++;
             answersHash = (answersHash + hash(answer)) * 0x9E3779B97F4A7C15L + 1;
-            return answer;
-        });
+            answering.add(answer);
+        }
+        return answering.end();
     }
 
     private byte[] command(byte[] command) {

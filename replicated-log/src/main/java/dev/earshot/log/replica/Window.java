@@ -44,6 +44,11 @@ final class Window {
         long dueAt;
         long drivenAt;
 
+        /** The round that this member drives, and since when it is the others that it waits for. */
+        int round;
+
+        long askedAt;
+
         /** Of this member's proposal. */
         long weight;
 
@@ -102,6 +107,9 @@ final class Window {
      * a proposal may wait, and is most often replaced by the decision, which costs them no vote and no sync.
      */
     private long lastHelped;
+
+    /** How long a round may go unanswered before its phase is left. It doubles with each such phase, and follows the answers. */
+    private long grace;
 
     Window(Host host, Replica replica, State state, Peers peers, Promise promise) {
         this.host = host;
@@ -288,6 +296,10 @@ final class Window {
     void advanced() {
         Open applied = find(state.slot);
         host.pacer.decided(applied == null ? 0 : applied.weight);
+        if (applied != null && applied.isDriven) {
+            grace -= grace / 16;
+            expect(host.now() - applied.drivenAt);
+        }
         ring[(int) (state.slot % KEPT)] = null;
         if (!recovered.isEmpty()) {
             recovered.remove(state.slot);
@@ -330,11 +342,19 @@ final class Window {
         if (open.isDecided()) {
             return;
         }
+        if (process == null
+                || !open.isDriven
+                || process.lastRound() != open.round
+                || process.ticket() > host.synced()) {
+            open.askedAt = host.now();
+            open.round = process == null ? 0 : process.lastRound();
+        }
         if (process == null && mayPropose) {
             Batch value = proposals.take(open.number);
             open.weight = value.weight();
             host.pacer.proposed(open.weight);
-            begin(open).propose(value, host.takeover, open.number <= forgettableThrough);
+            process = begin(open);
+            process.propose(value, host.takeover, open.number <= forgettableThrough);
         } else if (process == null) {
             process = begin(open);
             process.join(host.takeover);
@@ -342,13 +362,12 @@ final class Window {
         } else if (!open.isDriven) {
             process.takeOver();
         } else if (host.now() - open.dueAt >= 0) {
-            // a new phase would send the value again, so a slow link gets up to half the patience
-            boolean waits = peers.isAnySlow() && host.now() - open.drivenAt < host.settings.patience() / 2;
-            open.timeouts = waits ? 1 : open.timeouts + 1;
-            process.timedOut(open.timeouts > 1 && open.timeouts % 2 == 1);
+            timedOut(open, process);
         } else {
             return;
         }
+        open.askedAt = process.lastRound() == open.round ? open.askedAt : host.now();
+        open.round = process.lastRound();
         open.drivenAt = open.isDriven ? open.drivenAt : host.now();
         open.isDriven = true;
         // a repeat must not add to the load of a link or disk that is still busy with the first copy
@@ -357,5 +376,24 @@ final class Window {
         if (open.isDecided()) {
             host.schedule(replica);
         }
+    }
+
+    private void timedOut(Open open, Slot process) {
+        // a new phase would send the value again, so a slow link gets up to half the patience
+        boolean waits = peers.isAnySlow() && host.now() - open.drivenAt < host.settings.patience() / 2;
+        open.timeouts = waits ? 1 : open.timeouts + 1;
+        long waited = host.now() - open.askedAt;
+        // another member's answer may wait for two syncs, and its disk is likely to be as slow as this one
+        boolean givesUp = open.timeouts >= LONGEST_BACKOFF
+                && waited > Math.max(grace, 3 * host.settings.timeout() / 4 + 3 * host.syncs.latest());
+        if (givesUp) {
+            expect(waited);
+        }
+        // the longer the slot has failed, the longer a round waits for more than a majority
+        process.timedOut(waited >= (open.askedAt - open.drivenAt) / (2L * host.protocol.rounds()), givesUp);
+    }
+
+    private void expect(long nanos) {
+        grace = Math.min(Math.max(grace, 2 * nanos), host.settings.longestAnswer());
     }
 }

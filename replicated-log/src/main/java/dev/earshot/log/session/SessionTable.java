@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions as the log knows them. The table is part of the replicated state, and of each snapshot. */
@@ -93,12 +92,11 @@ public final class SessionTable {
     }
 
     /**
-     * Applies the next chunk of a session in this slot.
+     * Begins to apply the next chunk of a session in this slot.
      *
      * @param index that of its first command
-     * @param machine answers each command in turn
      */
-    public Answers apply(Chunk chunk, long slot, long index, UnaryOperator<byte[]> machine) {
+    public Answering begin(Chunk chunk, long slot, long index) {
         Known known = Objects.requireNonNullElseGet(sessions.remove(chunk.session()), Known::new);
         while (!known.unacknowledged.isEmpty()
                 && known.unacknowledged.getFirst().number() <= chunk.acknowledged()) {
@@ -106,7 +104,10 @@ public final class SessionTable {
         }
         known.number = chunk.number();
         known.slot = slot;
-        KeptAnswers answers = execute(chunk, slot, index, machine);
+        return new Answering(chunk, known, index);
+    }
+
+    private Answers keep(Chunk chunk, Known known, KeptAnswers answers) {
         known.unacknowledged.add(answers);
         count(answers, 1);
         sessions.put(chunk.session(), known);
@@ -120,23 +121,40 @@ public final class SessionTable {
         return answers.of(chunk.session());
     }
 
-    private KeptAnswers execute(Chunk chunk, long slot, long index, UnaryOperator<byte[]> machine) {
-        byte[][] answers = new byte[chunk.commands().length][];
-        long weight = 0;
-        long kept = 0;
-        boolean mayShed = true;
-        for (int i = 0; i < answers.length; i++) {
-            byte[] answer = machine.apply(chunk.commands()[i]);
+    /** Takes the answers to a chunk. The caller has the loop, since a callback would put the state machine beyond the JIT's inlining. */
+    public final class Answering {
+        private final Chunk chunk;
+        private final Known known;
+        private final long index;
+        private final byte[][] answers;
+        private int count;
+        private long weight;
+        private long kept;
+        private boolean mayShed = true;
+
+        private Answering(Chunk chunk, Known known, long index) {
+            this.chunk = chunk;
+            this.known = known;
+            this.index = index;
+            answers = new byte[chunk.commands().length][];
+        }
+
+        /** Takes the answer to the next command. */
+        public void add(byte[] answer) {
             long own = answer.length + (long) Limits.OVERHEAD;
             if (mayShed && held + kept + own > memory) {
-                mayShed = shed(slot, memory / 2 - kept - own);
+                mayShed = shed(known.slot, memory / 2 - kept - own);
             }
             boolean fits = held + kept + own <= memory || answer.length <= SMALL || held + kept == 0;
-            answers[i] = fits ? answer : Answers.OMITTED;
+            answers[count++] = fits ? answer : Answers.OMITTED;
             weight += own;
             kept += fits ? own : 0;
         }
-        return new KeptAnswers(chunk.number(), index, answers.length, weight, kept, answers);
+
+        /** All commands are answered. */
+        public Answers end() {
+            return keep(chunk, known, new KeptAnswers(chunk.number(), index, count, weight, kept, answers));
+        }
     }
 
     /** Drops the answers of sessions that were last used before the slot, down to this weight, and says whether it got there. */

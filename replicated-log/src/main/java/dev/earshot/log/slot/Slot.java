@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * This member's process in one slot. Rounds are communication-closed: a message counts in its own round or not at all.
  * The protocol is safe under all heard-of sets, so when a round closes matters only for progress.
  *
- * <p>A round closes when the protocol has heard enough, or when a message of a later round arrives. A process begins a
+ * <p>A round closes when the protocol has heard enough, or when the coordinator is in a later one. A process begins a
  * new phase only if another is already there or if it {@linkplain #takeOver takes over}, so a follower never disturbs
  * the leader. A message leaves only when the state that it was sent from is durable.
  */
@@ -39,6 +39,8 @@ public final class Slot {
      */
     public record Place(String log, long slot, int n, int self) {}
 
+    private record Early(int from, Message.Said message) {}
+
     private record Sent(int to, Message.Said message) {}
 
     private final SlotProtocol protocol;
@@ -52,7 +54,10 @@ public final class Slot {
     /** The messages of the current phase, for repeating them. */
     private final List<Sent> sent = new ArrayList<>();
 
-    /** How many of those have been handed to the effects. */
+    /** Messages of other followers that have overtaken those of the coordinator. */
+    private final List<Early> early = new ArrayList<>();
+
+    /** How many of the sent messages have been handed to the effects. */
     private int released;
 
     /** The phase that the process is in, or has finished. It does not begin the next by itself. */
@@ -142,6 +147,11 @@ public final class Slot {
     public void receive(int from, Message.OfSlot message) {
         check(message.slot() == place.slot(), "the process gets a message of another slot");
         check(from >= 0 && from < place.n() && from != place.self(), "a message is from no other voter");
+        if (message instanceof Message.Said said && overtakes(from, said.round())) {
+            early.removeIf(it -> it.from() == from);
+            early.add(new Early(from, said));
+            return;
+        }
         if (message instanceof Message.Said said) {
             if (decision == null && catchUp(said.round())) {
                 if (decision == null) {
@@ -155,6 +165,22 @@ public final class Slot {
         } else if (message instanceof Message.Ahead ahead && decision == null && catchUp(ahead.round())) {
             run(false);
         }
+        for (int i = 0; i < early.size(); i++) {
+            if (early.get(i).message().round() <= process.round()) {
+                Early due = early.remove(i);
+                receive(due.from(), due.message());
+                return;
+            }
+        }
+    }
+
+    /** Whether following this message would skip a round in which that of the coordinator may still come. */
+    private boolean overtakes(int from, int round) {
+        int coordinator = round / protocol.rounds() % place.n();
+        return round > process.round()
+                && round % protocol.rounds() > 0
+                && from != coordinator
+                && place.self() != coordinator;
     }
 
     private void woken(int by, int round) {
@@ -197,10 +223,12 @@ public final class Slot {
     /**
      * Acts on a timeout of the process that drives the slot.
      *
+     * @param mayClose whether a majority will do, although the protocol would like to hear more
      * @param givesUp whether to leave the phase if repeating its messages has not brought a majority
      */
-    public void timedOut(boolean givesUp) {
-        boolean closes = isInOwnPhase() && inbox.mailbox().isMajority();
+    public void timedOut(boolean mayClose, boolean givesUp) {
+        boolean closes =
+                (mayClose || givesUp) && isInOwnPhase() && inbox.mailbox().isMajority();
         if (closes) {
             close();
             run(false);
@@ -302,7 +330,8 @@ public final class Slot {
         protocol.fields(host).restore(host.process(), state);
     }
 
-    private int lastRound() {
+    /** The round that it is in, or the last of the phase that it has finished. */
+    public int lastRound() {
         return Math.min(process.round(), (phase + 1) * protocol.rounds() - 1);
     }
 

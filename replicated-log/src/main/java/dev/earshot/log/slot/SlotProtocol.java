@@ -223,7 +223,7 @@ public final class SlotProtocol {
         return (StateFields<P>) protocol.fields();
     }
 
-    int rounds() {
+    public int rounds() {
         return rounds;
     }
 

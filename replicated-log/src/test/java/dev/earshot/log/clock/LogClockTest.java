@@ -31,7 +31,7 @@ class LogClockTest {
                 .map(name -> new Seat(name, "", 1, Seat.Role.VOTER))
                 .toList();
         clocks = new Clocks(
-                "p0", () -> monotonic * 1_000_000, () -> date + errors.get("p0"), notices::add, 1_000_000_000);
+                "p0", 1, () -> monotonic * 1_000_000, () -> date + errors.get("p0"), notices::add, 1_000_000_000);
         clock = new LogClock(clocks, () -> voters, errors::containsKey);
         clock.restored(timeInLog);
     }
@@ -41,9 +41,12 @@ class LogClockTest {
             date += 100;
             monotonic += 100;
             clocks.readOwn();
-            Stream.of("p1", "p2")
-                    .filter(errors::containsKey)
-                    .forEach(name -> clocks.heard(name, date + errors.get(name)));
+            Stream.of("p1", "p2").filter(errors::containsKey).forEach(name -> {
+                clocks.heard(name, date + errors.get(name));
+                if (clocks.wantsEcho(name)) {
+                    clocks.answered(name, clocks.echo(), date + errors.get(name));
+                }
+            });
         }
     }
 

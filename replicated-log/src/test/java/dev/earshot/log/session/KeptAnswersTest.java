@@ -30,9 +30,8 @@ class KeptAnswersTest {
                 evicted++;
                 continue;
             }
-            ample.apply(chunk, slot, slot, any -> large);
-            assertThat(scarce.apply(chunk, slot, slot, any -> large).answers()[4])
-                    .isSameAs(Answers.OMITTED);
+            apply(ample, chunk, slot, large);
+            assertThat(apply(scarce, chunk, slot, large).answers()[4]).isSameAs(Answers.OMITTED);
             ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
             scarce.capture().writeTo(new DataOutputStream(snapshot));
             assertThat(snapshot.size()).isLessThan(1 << 20);
@@ -55,5 +54,13 @@ class KeptAnswersTest {
         assertThat(read.weight()).isEqualTo(4096);
         assertThat(read.of(0).answers()[0]).containsExactly(7);
         assertThat(written.toByteArray()).isEqualTo(frozen);
+    }
+
+    private static Answers apply(SessionTable table, Chunk chunk, long slot, byte[] answer) {
+        SessionTable.Answering answering = table.begin(chunk, slot, slot);
+        for (int i = 0; i < chunk.commands().length; i++) {
+            answering.add(answer);
+        }
+        return answering.end();
     }
 }

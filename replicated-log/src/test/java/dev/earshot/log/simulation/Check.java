@@ -17,6 +17,10 @@ public enum Check {
     ONE_FOUNDING,
     /** One wrong clock does not change the time in the log, and no clocks stop it. */
     TIME,
+    /** No key expires before its time has really passed. */
+    EXPIRY,
+    /** Once a majority is connected, each request is answered within a bound in round trips and syncs. */
+    LATENCY,
     /** Nothing throws, stops or fails to open without a cause, and each request completes once. */
     NO_FAILURE,
     /** After healing, each member answers and catches up. No host spins. */

@@ -49,6 +49,7 @@ final class KeyValues implements Application {
     public byte[] apply(byte[] bytes) {
         if (Command.numberIn(bytes) < 0) {
             idleBytes += bytes.length;
+            world.locks.applied(bytes, millis);
             return new byte[-Command.numberIn(bytes)];
         }
         Command command = ledger.command(Command.numberIn(bytes));
@@ -58,6 +59,11 @@ final class KeyValues implements Application {
         chain = 31 * (31 * (31 * chain + command.number()) + millis) + bytes.length;
         ledger.applied(member, ++applied, command, digest());
         return Command.answer(effect.result());
+    }
+
+    @Override
+    public byte[] prolong(byte[] command, long by) {
+        return Locks.prolonged(command, by);
     }
 
     @Override

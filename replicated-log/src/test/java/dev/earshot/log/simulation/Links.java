@@ -27,6 +27,9 @@ final class Links {
 
     long carried;
 
+    /** What each link adds to the usual time of a frame. */
+    final long[][] delays;
+
     private long lastPacket;
     private String lastSender = "";
     private List<Packet> lastPackets = List.of();
@@ -36,6 +39,7 @@ final class Links {
         int n = world.machines.size();
         cut = new boolean[n][n];
         lastArrival = new long[n][n];
+        delays = new long[n][n];
         odds = world.anyOf(List.of(4, 10, 10, 40));
         holds = world.oneIn(3);
     }
@@ -94,7 +98,7 @@ final class Links {
 
     private void carry(Machine from, Machine to, Frame frame) {
         long now = world.time.now();
-        long delay = world.about(world.scenario.latency());
+        long delay = world.about(world.scenario.latency()) + delays[from.number][to.number];
         if (strikes(Fault.LONG_DELAY) && world.oneIn(4)) {
             delay += world.between(10 * Scenario.MILLI, 3 * Scenario.TIMEOUT);
         }

@@ -26,6 +26,9 @@ final class Machine {
 
     long wallClock = 1_700_000_000_000L;
     long stalledUntil;
+
+    /** The usual time of a sync if it has a {@link SlowDisk}, and otherwise 0. */
+    long syncTime;
     /** The names in its group file. */
     List<String> group = List.of();
     /** Whether it is meant to run. */
@@ -42,6 +45,7 @@ final class Machine {
     Machine(World world, int number) {
         this.world = world;
         this.number = number;
+
         this.name = "p" + number;
         this.volume = new SimulatedVolume(world.random.nextLong());
     }
@@ -115,7 +119,7 @@ final class Machine {
                         Scarcity.isOfMemory(world.scenario) ? 8 * SEGMENT_BYTES : SEGMENT_BYTES)
                 : new MemoryStore(world.random.nextLong() | 1);
         disk = store.disk();
-        return store;
+        return syncTime == 0 ? store : SlowDisk.around(store, world, by);
     }
 
     /** Ends the member, perhaps in the middle of its work on the disk. Most crashes are losses of power. */

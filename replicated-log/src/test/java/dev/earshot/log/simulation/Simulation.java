@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
     private static final long TIMEOUT = Scenario.TIMEOUT;
 
+    /** Multiples of this number end with a {@link SlowRun}. */
+    private static final int SLOW = 256;
+
     private final World world;
     private final Scenario scenario;
     private final Workload workload;
@@ -90,6 +93,9 @@ public final class Simulation {
         }
         Scarcity.strike(world, workload);
         Accidents.strike(world, workload);
+        if (world.seed % SLOW == 0 && world.observers == null) {
+            new SlowRun(Schedule.of(world.seed), world.trace).run();
+        }
     }
 
     private void start() {

@@ -29,6 +29,12 @@ class SimulationTest {
     }
 
     @Test
+    void an_acknowledgement_that_overtakes_its_proposal_does_not_delay_a_failover() {
+        assertThat(pass(743_064, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
+        assertThat(pass(967_704, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
+    }
+
+    @Test
     @Tag("slow")
     void more_runs_pass_and_reach_each_event_often() {
         Map<Event, Long> runsWith = pass(400, 3000).runsWith;

@@ -22,18 +22,27 @@ final class World {
     final List<Ledger> ledgers = new ArrayList<>();
     final List<Operator> operators = new ArrayList<>();
     final Links links;
+    final Locks locks = new Locks(this);
     final long[] counts = new long[Event.values().length];
     final @Nullable Function<String, SlotObserver> observers;
     Consumer<Event> listener = event -> {};
-    private final @Nullable Consumer<String> trace;
+    final @Nullable Consumer<String> trace;
     private @Nullable Violation violation;
 
     World(long seed, @Nullable Function<String, SlotObserver> observers, @Nullable Consumer<String> trace) {
+        this(seed, random -> Scenario.of(seed, random), observers, trace);
+    }
+
+    World(
+            long seed,
+            Function<SplittableRandom, Scenario> scenarios,
+            @Nullable Function<String, SlotObserver> observers,
+            @Nullable Consumer<String> trace) {
         this.seed = seed;
         this.observers = observers;
         this.trace = trace;
         random = new SplittableRandom(seed);
-        scenario = Scenario.of(seed, random);
+        scenario = scenarios.apply(random);
         for (int i = 0; i < scenario.logs(); i++) {
             ledgers.add(new Ledger(this, "log" + i));
             operators.add(new Operator(this, ledgers.get(i)));
