@@ -8,6 +8,7 @@ open module dev.earshot.log {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
+    requires jdk.management;
     requires org.slf4j;
     requires static org.jspecify;
 

@@ -1,10 +1,16 @@
 package dev.earshot.log;
 
+import dev.earshot.log.net.Descriptors;
+import dev.earshot.log.net.Handshake;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.specs.api.Internal;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
@@ -15,6 +21,17 @@ import java.util.function.Function;
 @Internal
 public final class Internals {
     private Internals() {}
+
+    /**
+     * A state machine with deadlines that are relative to the log's time.
+     *
+     * @hidden
+     */
+    @Internal
+    public interface Expiring {
+        /** Returns the command with those so many milliseconds later. It must not throw, or change the argument. */
+        byte[] prolong(byte[] command, long millis);
+    }
 
     /** Has each member that the builder starts tell the observer for its name what its processes do. */
     public static LogHost.Builder observe(LogHost.Builder builder, Function<String, SlotObserver> observerOfMember) {
@@ -53,5 +70,25 @@ public final class Internals {
     /** The thread of a host. It takes NIO channels, unless the host is of a local group. */
     public static EventLoop loop(LogHost host) {
         return host.shell.loop().events();
+    }
+
+    /** Whether the process has a file descriptor to spare for this client of another port. It counts until it is closed. */
+    public static boolean admits(Channel client) {
+        return Descriptors.OF_PROCESS.take(client, Descriptors.Use.OTHER_PORT);
+    }
+
+    /** Runs the TLS handshake of this channel away from its event loop. */
+    public static Executor handshake(Channel channel) {
+        return Handshake.of(channel);
+    }
+
+    /** Saves a log in the place of any backup. */
+    public static LogAdmin.Report replaceBackup(LogClient client, Path file) {
+        return LogAdmin.backup(client, file, true);
+    }
+
+    /** Asks each member, and returns a line for each that answers and has a slow disk. */
+    public static List<String> slowDisks(LogClient client, LogStatus status) {
+        return SlowDisks.of(client, status);
     }
 }

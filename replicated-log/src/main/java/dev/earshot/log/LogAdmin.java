@@ -92,11 +92,18 @@ public final class LogAdmin {
         return new LogAdmin(settings, LogHost.Builder.checked(addresses), Optional.empty());
     }
 
-    /** Saves a running log with all commands that completed before the call. An earlier backup is replaced atomically. */
+    /**
+     * Saves a running log with all commands that completed before the call. An earlier backup of the same log is replaced
+     * atomically. Any other file is refused; move it away first.
+     */
     public static Report backup(LogClient client, Path file) {
+        return backup(client, file, false);
+    }
+
+    static Report backup(LogClient client, Path file, boolean replacesAny) {
         Loop.refuseToWait();
         synchronized (client.backups) {
-            return backup(client.log, file, request -> await(client.ask(Question.Kind.BACKUP, request)));
+            return backup(client.log, file, replacesAny, request -> await(client.ask(Question.Kind.BACKUP, request)));
         }
     }
 
@@ -110,15 +117,16 @@ public final class LogAdmin {
             return backup(
                     log.name(),
                     file,
+                    false,
                     request -> await(log.read(Read.STALE, machine -> export.answer(log.open.replica(), request))));
         } finally {
             log.shell.loop().execute(export::close);
         }
     }
 
-    private static Report backup(String log, Path file, UnaryOperator<byte[]> member) {
+    private static Report backup(String log, Path file, boolean replacesAny, UnaryOperator<byte[]> member) {
         try {
-            return describe(Download.save(log, file, member));
+            return describe(Download.save(log, file, replacesAny, member));
         } catch (IOException e) {
             throw refusal("cannot write the backup " + file, e);
         }

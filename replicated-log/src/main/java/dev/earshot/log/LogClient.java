@@ -45,12 +45,14 @@ public final class LogClient implements AutoCloseable {
     final Object backups = new Object();
 
     private final boolean goesAnywhere;
+    private final Local self;
     private final Loop loop;
     private final Budget budget;
     private final Caller caller;
     private volatile boolean isClosed;
 
     private LogClient(Local self, List<Address> addresses, Builder settings) {
+        this.self = self;
         log = Names.log(self.address());
         goesAnywhere = settings.insecure || self.tls().isPresent();
         budget = new Budget(settings.pendingBytes);
@@ -86,6 +88,20 @@ public final class LogClient implements AutoCloseable {
             case STALE -> Question.Kind.STALE;
         };
         return ask(kind, query);
+    }
+
+    /** A new client that asks only the member at this address; empty if this client may not go there. */
+    Optional<LogClient> only(String address, Duration patience) {
+        Builder settings = builder().patience(patience);
+        settings.insecure = goesAnywhere;
+        try {
+            LogClient client =
+                    new LogClient(self, List.of(Address.parse(address).allowed(goesAnywhere)), settings);
+            client.caller.stay();
+            return Optional.of(client);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     CompletableFuture<Result<byte[]>> ask(Question.Kind kind, byte[] query) {

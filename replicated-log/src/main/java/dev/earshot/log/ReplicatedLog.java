@@ -154,6 +154,11 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         }
 
         @Override
+        public byte[] prolong(byte[] command, long millis) {
+            return machine instanceof Internals.Expiring expiring ? expiring.prolong(command, millis) : command;
+        }
+
+        @Override
         public long digest() {
             return machine.digest();
         }

@@ -260,4 +260,26 @@ class LogAdminTest {
         admin("p0").restore(folder.resolve("backup"));
         assertAllVoteAndHave(large);
     }
+
+    @Test
+    void a_backup_replaces_only_an_earlier_one_of_its_log() throws IOException {
+        Path backup = write();
+        byte[] before = Files.readAllBytes(backup);
+
+        try (LocalGroup group = Logs.quick().inMemory().local(1)) {
+            ReplicatedLog<Journal> stranger = group.open("a", Journal::new).get(0);
+            assertThatThrownBy(() -> LogAdmin.backup(stranger, backup))
+                    .hasMessage(
+                            backup
+                                    + " is the backup of another log, or of this one before a restore or recovery, and may be its last copy; name another file, or give earshot log backup --replace");
+        }
+        assertThat(backup).hasBinaryContent(before);
+        long slot = LogAdmin.check(backup).slots().get("a");
+        try (LocalGroup group = group()) {
+            assertThat(LogAdmin.backup(group.open("a", Journal::new).get(0), backup)
+                            .slots()
+                            .get("a"))
+                    .isGreaterThan(slot);
+        }
+    }
 }

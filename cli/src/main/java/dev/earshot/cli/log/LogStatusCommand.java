@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.log.Internals;
 import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogClient;
 import dev.earshot.log.LogException;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Command;
         name = "status",
         description = {
             "Show the leader and commit index of a log, and each member's applied index and lag.",
-            "The exit code is 2 unless there is a leader that reaches all members."
+            "The exit code is 2 unless there is a leader that reaches all members, and no disk is slow."
         })
 final class LogStatusCommand extends GroupQuestion {
     private static final List<String> COLUMNS = List.of("member", "address", "role", "state", "applied", "lag");
@@ -32,10 +33,12 @@ final class LogStatusCommand extends GroupQuestion {
     Answer ask(Console console, GroupConfig group, LogClient client) {
         LogStatus status = client.status().join();
         boolean well = status.leader().isPresent() && status.members().stream().allMatch(LogStatus.Member::reachable);
-        Answer answer = describe(status, well ? Exit.HOLDS : Exit.UNDECIDED);
-        return well
-                ? answer
-                : diagnosis(client).map(why -> explained(answer, why)).orElse(answer);
+        List<String> troubles = new ArrayList<>(Internals.slowDisks(client, status));
+        if (!well) {
+            diagnosis(client).filter(why -> !troubles.contains(why)).ifPresent(troubles::add);
+        }
+        Answer answer = describe(status, well && troubles.isEmpty() ? Exit.HOLDS : Exit.UNDECIDED);
+        return troubles.isEmpty() ? answer : explained(answer, String.join("\n", troubles));
     }
 
     private static Optional<String> diagnosis(LogClient client) {

@@ -76,6 +76,14 @@ public record BackupFile(Path path, String log, long slot, long size, int checks
         }
     }
 
+    /** Identifies the bootstrap of its log. In each version of a snapshot, that follows the version's number. */
+    ByteBuffer lineage() throws IOException {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(path))) {
+            in.skipNBytes((long) header().length + Integer.BYTES);
+            return ByteBuffer.wrap(in.readNBytes(Long.BYTES));
+        }
+    }
+
     /** All that precedes the content. The name of a log is ASCII. */
     byte[] header() {
         byte[] name = log.getBytes(StandardCharsets.US_ASCII);

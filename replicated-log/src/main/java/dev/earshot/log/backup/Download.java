@@ -21,11 +21,13 @@ public final class Download {
     private Download() {}
 
     /**
-     * Saves a log in a file, which may replace an earlier backup and nothing else.
+     * Saves a log in a file, which may replace an earlier backup of that log and nothing else.
      *
+     * @param replacesAny whether it may replace any other backup too
      * @param member sends a request to an {@link Export}, and waits for the answer
      */
-    public static BackupFile save(String log, Path file, UnaryOperator<byte[]> member) throws IOException {
+    public static BackupFile save(String log, Path file, boolean replacesAny, UnaryOperator<byte[]> member)
+            throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder)) {
             throw new RefusedException("there is no folder for the backup " + file + "; create it first");
@@ -41,12 +43,33 @@ public final class Download {
                 }
             }
             BackupFile whole = BackupFile.read(draft);
+            if (!replacesAny && BackupFile.isOne(file)) {
+                requireSuperseded(file, whole);
+            }
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
             names.sync();
             return new BackupFile(file, log, whole.slot(), whole.size(), whole.checksum());
         } finally {
             Files.deleteIfExists(draft);
         }
+    }
+
+    private static void requireSuperseded(Path file, BackupFile by) throws IOException {
+        String what;
+        try {
+            BackupFile old = BackupFile.read(file);
+            if (!old.log().equals(by.log()) || !old.lineage().equals(by.lineage())) {
+                what = "the backup of another log, or of this one before a restore or recovery";
+            } else if (old.slot() > by.slot()) {
+                what = "a backup up to slot " + old.slot() + " of a log that now ends at slot " + by.slot();
+            } else {
+                return;
+            }
+        } catch (BackupFile.Damaged e) {
+            what = "a damaged backup of some log";
+        }
+        throw new RefusedException(file + " is " + what
+                + ", and may be its last copy; name another file, or give earshot log backup --replace");
     }
 
     /** False if a piece is of another snapshot than the first, as when the client has moved to another member. */

@@ -30,7 +30,7 @@ public record Address(String host, int port) {
     }
 
     /** This address, which another end has named, if it is loopback or any is allowed. */
-    Address allowed(boolean any) {
+    public Address allowed(boolean any) {
         if (!any && !isLoopback()) {
             throw new IllegalArgumentException(this + " is not loopback, and there is no TLS");
         }

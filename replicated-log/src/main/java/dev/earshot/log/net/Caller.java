@@ -49,6 +49,7 @@ public final class Caller {
     private int next;
     private int dialsInTick;
     private int fruitlessMoves;
+    private boolean stays;
     private boolean isDue;
     private boolean isTicking;
     private boolean hasSent;
@@ -67,6 +68,11 @@ public final class Caller {
         this.seeds = List.copyOf(seeds);
         this.addresses = this.seeds;
         this.patience = patience;
+    }
+
+    /** Keeps it from moving beyond its seeds. Call this before the first request. */
+    public void stay() {
+        stays = true;
     }
 
     /** Takes a command, to be applied once and after those before it. */
@@ -349,7 +355,9 @@ public final class Caller {
                 repeat();
             }
             position = latest.members().isEmpty() ? null : latest;
-            learn(this, latest);
+            if (!stays) {
+                learn(this, latest);
+            }
             // the leader, which the client is about to reach, knows more
             if (candidate == null || !questions.defer(id)) {
                 questions

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLException;
  * <p>Those that have come furthest go first, and among equals the newest. In order of arrival, each of a crowd of
  * clients would get its turn just as it gives up, and a member would wait behind them all.
  */
-final class Handshake implements Executor {
+public final class Handshake implements Executor {
     private static final ThreadPoolExecutor SHARED =
             threads(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
     private static final AtomicLong BEGUN = new AtomicLong();
@@ -44,6 +44,14 @@ final class Handshake implements Executor {
 
     Handshake(ThreadPoolExecutor threads) {
         this.threads = threads;
+    }
+
+    /** Runs the steps of a handler that the caller puts into this channel. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public static Executor of(Channel channel) {
+        Handshake handshake = new Handshake();
+        channel.closeFuture().addListener(closed -> handshake.cancel());
+        return handshake;
     }
 
     /** A pool for handshakes, whose threads end when they are idle. */

@@ -132,8 +132,10 @@ public final class Network {
     }
 
     private void accept(SocketChannel channel) {
-        if (accepted.size() >= MOST_ACCEPTED || !server.isOpen()) {
-            self.notices().accept("has accepted " + MOST_ACCEPTED + " connections, and closes further ones");
+        if (accepted.size() >= MOST_ACCEPTED
+                || !Descriptors.OF_PROCESS.take(channel, Descriptors.Use.MEMBER)
+                || !server.isOpen()) {
+            self.notices().accept("has accepted " + accepted.size() + " connections, and closes further ones");
             channel.close();
             return;
         }
@@ -170,6 +172,10 @@ public final class Network {
         if (accepted.size() > MOST_ACCEPTED - KEPT_FOR_MEMBERS) {
             throw new RefusedException(self.name() + " has " + (MOST_ACCEPTED - KEPT_FOR_MEMBERS)
                     + " connections, which is the limit for clients; let threads share a client");
+        }
+        if (!Descriptors.OF_PROCESS.allows(Descriptors.Use.CLIENT)) {
+            throw new RefusedException(
+                    self.name() + " is close to its limit of open files; raise that, or close other clients");
         }
         clients.add(connection);
         connection.onClose(() -> clients.remove(connection));

@@ -5,6 +5,9 @@ import dev.earshot.log.session.Failure;
 
 /** What a client asks without changing the log. It is answered, refused or failed, once. */
 public interface Question {
+    /** As the query of a {@link Kind#DIAGNOSIS}, this byte asks whether the disk is slow. */
+    byte OF_DISK = 1;
+
     /** The status of the log, or a query with its guarantee. */
     enum Kind {
         STATUS,

@@ -114,7 +114,9 @@ final class Served implements Connection.Receiver {
         } else if (kind == Question.Kind.STATUS) {
             send(new Reply.Described(id, replica.position()));
         } else if (kind == Question.Kind.DIAGNOSIS) {
-            send(new Reply.Value(id, replica.applied(), replica.diagnosis().getBytes(StandardCharsets.UTF_8)));
+            String text =
+                    query.length == 1 && query[0] == Question.OF_DISK ? replica.diskWarning() : replica.diagnosis();
+            send(new Reply.Value(id, replica.applied(), text.getBytes(StandardCharsets.UTF_8)));
         } else if (kind == Question.Kind.STALE || (kind == Question.Kind.BACKUP && export.continues(query))) {
             evaluate(id, kind, replica.applied(), query);
         } else if (waitingBytes < WAITING_BYTES && waiting.add(id)) {

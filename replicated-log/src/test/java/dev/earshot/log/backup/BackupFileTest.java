@@ -34,7 +34,7 @@ class BackupFileTest {
     }
 
     private Path saved() throws IOException {
-        return Download.save("a", folder.resolve("a"), request -> piece(1, request))
+        return Download.save("a", folder.resolve("a"), false, request -> piece(1, request))
                 .path();
     }
 
@@ -75,8 +75,8 @@ class BackupFileTest {
         Path file = saved();
         AtomicLong slot = new AtomicLong();
 
-        Download.save("a", file, request -> piece(Math.min(slot.incrementAndGet(), 2), request));
-        assertThatThrownBy(() -> Download.save("a", file, request -> piece(slot.incrementAndGet(), request)))
+        Download.save("a", file, false, request -> piece(Math.min(slot.incrementAndGet(), 2), request));
+        assertThatThrownBy(() -> Download.save("a", file, false, request -> piece(slot.incrementAndGet(), request)))
                 .hasMessage("the connection broke 8 times");
 
         assertThat(BackupFile.read(file).slot()).isEqualTo(2);
@@ -88,5 +88,21 @@ class BackupFileTest {
         Path file = Files.writeString(folder.resolve("a"), "name = production");
 
         assertThatThrownBy(this::saved).hasMessage(file + " exists, and is no backup of a log; name another file");
+    }
+
+    @Test
+    void a_later_or_damaged_backup_or_that_of_another_name_is_replaced_only_on_demand() throws IOException {
+        Path file = saved();
+
+        assertThatThrownBy(() -> Download.save("a", file, false, request -> piece(0, request)))
+                .hasMessageContaining("is a backup up to slot 1 of a log that now ends at slot 0");
+        assertThatThrownBy(() -> Download.save("b", file, false, request -> piece(2, request)))
+                .hasMessageContaining("is the backup of another log");
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 20));
+        assertThatThrownBy(this::saved).hasMessageContaining("is a damaged backup");
+        Download.save("b", file, true, request -> piece(0, request));
+
+        assertThat(BackupFile.read(file).log()).isEqualTo("b");
+        assertThat(folder.toFile().list()).containsExactly("a");
     }
 }

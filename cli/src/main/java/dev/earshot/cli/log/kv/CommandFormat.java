@@ -33,6 +33,30 @@ public final class CommandFormat {
                 Operation.Kind.EXEC, 0, 0, List.of(encode(0, operations).array()));
     }
 
+    /** The command with each time to live so many milliseconds longer. Dates and unknown bytes stay as they are. */
+    static byte[] prolonged(byte[] command, long millis) {
+        boolean isKnown = command.length > HEADER && command[HEADER - 1] >= 1 && command[HEADER - 1] <= VERSION;
+        List<Operation> operations = isKnown ? operations(command) : List.of();
+        return operations.isEmpty() ? command : command(prolonged(operations, millis));
+    }
+
+    private static List<Operation> prolonged(List<Operation> operations, long millis) {
+        return operations.stream()
+                .map(it -> switch (it.kind()) {
+                    case EXEC -> transaction(prolonged(operations(it), millis));
+                    case SET, SETIF, GETEX, EXPIRE ->
+                        it.number() <= 0 || it.has(Operation.AT)
+                                ? it
+                                : new Operation(
+                                        it.kind(),
+                                        it.flags(),
+                                        Math.min(it.number(), Long.MAX_VALUE - millis) + millis,
+                                        it.arguments());
+                    default -> it;
+                })
+                .toList();
+    }
+
     private static ByteBuffer encode(int offset, List<Operation> operations) {
         int size = offset;
         for (Operation operation : operations) {

@@ -1,5 +1,6 @@
 package dev.earshot.cli.log.kv;
 
+import dev.earshot.log.Internals;
 import dev.earshot.log.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +11,7 @@ import java.util.List;
  * Redis's strings as a state machine. Members compare the answers to commands, so replies and limits are part of the
  * command format.
  */
-public final class KeyValueStore implements StateMachine {
+public final class KeyValueStore implements StateMachine, Internals.Expiring {
     /** The name of its log. */
     public static final String LOG = "kv";
 
@@ -33,7 +34,7 @@ public final class KeyValueStore implements StateMachine {
      */
     public record Usage(long keys, long expiring, long bytes, long firstDeadline, long skew, int longest) {}
 
-    private Keyspace keys = new Keyspace();
+    private volatile Keyspace keys = new Keyspace();
     private volatile Usage usage = keys.usage();
 
     /** As of the last command. Any thread may ask. */
@@ -43,16 +44,31 @@ public final class KeyValueStore implements StateMachine {
 
     /** About the most bytes of values that the answer to a command of these operations can have. Any thread may ask. */
     public int answerBytes(List<Operation> run) {
-        long values = 0;
-        for (Operation operation : run) {
-            values += switch (operation.kind()) {
-                case GET, MGET, GETDEL, GETEX -> operation.arguments().size();
-                case SET, SETIF -> operation.has(Operation.GET) ? 1 : 0;
-                case EXEC -> 2;
+        return (int) Math.min(valueBytes(run), ANSWER_BYTES + 2L * usage.longest());
+    }
+
+    private long valueBytes(List<Operation> operations) {
+        long bytes = 0;
+        for (Operation operation : operations) {
+            bytes += switch (operation.kind()) {
+                case GET, MGET, GETDEL, GETEX ->
+                    operation.keys().mapToLong(this::valueBytes).sum();
+                case SET, SETIF -> operation.has(Operation.GET) ? valueBytes(operation.key(0)) : 0;
+                case EXEC -> valueBytes(CommandFormat.operations(operation));
+                case KEYS, SCAN -> VALUE_BYTES;
                 default -> 0;
             };
         }
-        return (int) Math.min(values * usage.longest(), ANSWER_BYTES + 2L * usage.longest());
+        return bytes;
+    }
+
+    private long valueBytes(String key) {
+        return keys.large.getOrDefault(key, Math.min(Keyspace.SMALL, usage.longest()));
+    }
+
+    @Override
+    public byte[] prolong(byte[] command, long millis) {
+        return CommandFormat.prolonged(command, millis);
     }
 
     /** Runs the operations until the answer is full. A read that does not fit is left for {@link #read}. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +40,14 @@ final class Keyspace {
     /** About what the objects around a key and its value take. */
     private static final int OVERHEAD = 160;
 
+    static final int SMALL = 1 << 12;
+
     /** @param deadline the last millisecond in which the key lives */
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
     record Entry(String key, byte[] value, long deadline, long hash, long revision) {}
+
+    /** The lengths of the values that are longer than {@link #SMALL}. Any thread may read it. */
+    final Map<String, Integer> large = new ConcurrentHashMap<>();
 
     final Effort effort = new Effort();
     /** How far the log's time is ahead of the date, in milliseconds. */
@@ -140,6 +146,9 @@ final class Keyspace {
 
     private @Nullable Entry insert(Entry entry) {
 
+        if (entry.value().length > SMALL) {
+            large.put(entry.key(), entry.value().length);
+        }
         Entry old = forget(writable(entry.key()).put(entry.key(), entry));
         count(entry, 1);
         if (entry.deadline() != NEVER) {
@@ -166,6 +175,7 @@ final class Keyspace {
             Collections.fill(buckets, Map.of());
             owned.clear();
             expiring.clear();
+            large.clear();
             size = 0;
             bytes = 0;
             lengths = 0;
@@ -212,6 +222,12 @@ final class Keyspace {
     }
 
     private @Nullable Entry forget(@Nullable Entry entry) {
+        if (entry != null && entry.value().length > SMALL) {
+            Entry next = get(entry.key());
+            if (next == null || next.value().length <= SMALL) {
+                large.remove(entry.key());
+            }
+        }
         if (entry != null) {
             count(entry, -1);
             if (entry.deadline() != NEVER) {

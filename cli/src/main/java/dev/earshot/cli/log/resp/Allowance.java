@@ -10,19 +10,25 @@ final class Allowance {
     static final int BYTES =
             (int) Math.max(4 << 20, Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64));
 
-    private record Waiting(int bytes, Runnable then) {}
+    private record Waiting(int bytes, Runnable then, Runnable otherwise) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private int free = BYTES;
 
     /** Takes the bytes and says so, or else takes them later and then calls back. */
-    synchronized boolean take(int bytes, Runnable later) {
+    synchronized boolean take(int bytes, Runnable later, Runnable otherwise) {
         if (!waiting.isEmpty() || bytes > free) {
-            waiting.add(new Waiting(bytes, later));
+            waiting.add(new Waiting(bytes, later, otherwise));
             return false;
         }
         free -= bytes;
         return true;
+    }
+
+    /** The log makes no progress, so those that wait get no bytes, and their other callback. */
+    synchronized void giveUp() {
+        waiting.forEach(it -> it.otherwise().run());
+        waiting.clear();
     }
 
     synchronized void release(int bytes) {

@@ -13,6 +13,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.redis.RedisCodecException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -45,11 +46,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** A run that adds less to the store needs no allowance, since the connections are limited. */
     private static final int SMALL_GROWTH = 1 << 12;
 
+    /** A client that is so slow to send or read passes its turn on. */
+    private static final int TURN_SECONDS = 5;
+
     private static final int RETRY_MILLIS = 10;
     private static final int LINGER_SECONDS = 2;
     private static final int UPGRADE_MILLIS = 200;
     private static final int UPGRADE_TRIES = 5;
     private static final String NO_EFFECT = "TRYAGAIN the command had no effect: ";
+    private static final String NO_ANSWER = "the log does not answer; see whether a majority of the members is up";
     private static final String NOT_UPGRADED =
             "it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 
@@ -73,12 +78,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final RequestReader reader;
     private final LongConsumer growth;
     private final Allowance answers;
+    private final Turns.Turn turn;
+    private final int share;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
 
     /** The run in flight. Callbacks do not capture it, so closing frees it even while the log is stalled. */
     private volatile List<Operation> running = List.of();
 
+    /** Replies to reads that wait for a turn. They share their values with the store until they are sent. */
+    private List<Reply> parked = List.of();
+
+    private int secondsInTurn;
     private long queued;
     private long queuedWords;
     private long unsent;
@@ -89,13 +100,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean hasAwaitedUpgrade;
 
     /** @param growth takes each change of {@link #held} */
-    Connection(DuplexChannel channel, Service service, Client client, Allowance answers, LongConsumer growth) {
+    Connection(
+            DuplexChannel channel,
+            Service service,
+            Client client,
+            Allowance answers,
+            Turns turns,
+            LongConsumer growth) {
+        this.turn = turns.new Turn(() -> channel.eventLoop().execute(this::granted));
+        this.share = turns.share;
         this.answers = answers;
         this.channel = channel;
         this.service = service;
         this.client = client;
         this.growth = growth;
-        this.reader = new RequestReader(client::isAuthenticated);
+        this.reader = new RequestReader(
+                client::isAuthenticated, () -> mayRead() && (unfinished() <= share || queued <= share));
     }
 
     void start() {
@@ -111,8 +131,51 @@ final class Connection extends ChannelInboundHandlerAdapter {
     void abort() {
         dropRequests();
         running = List.of();
+        parked = List.of();
+        turn.release();
         channel.close();
         account();
+    }
+
+    /** A second has passed. */
+    void tick() {
+        secondsInTurn = turn.isHeld() && !inFlight ? secondsInTurn + 1 : 0;
+        if (secondsInTurn >= TURN_SECONDS) {
+            secondsInTurn = 0;
+            turn.release();
+            proceed();
+        }
+    }
+
+    private void granted() {
+        List<Reply> replies = parked;
+        parked = List.of();
+        if (replies.isEmpty()) {
+            proceed();
+        } else {
+            completed(running, replies, null, First.ORDINARY);
+        }
+    }
+
+    /** The bytes of the request and the transaction that are being read. */
+    private long unfinished() {
+        return reader.weight() + (long) WORD_BYTES * reader.words() + client.held();
+    }
+
+    /** Stops reading unless the queue has room, and what is being read is small or has its turn. */
+    private boolean mayRead() {
+        boolean may = queued < RUN_BYTES && (ending || unfinished() <= share || turn.take());
+        if (!may) {
+            channel.config().setAutoRead(false);
+        }
+        return may;
+    }
+
+    private void passTurn() {
+        if (turn.isHeld() && parked.isEmpty() && unfinished() - reader.unallocated() + queued + unsent <= 2L * share) {
+            secondsInTurn = 0;
+            turn.release();
+        }
     }
 
     @Override
@@ -192,12 +255,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 send(List.of());
             }
         }
-        channel.config().setAutoRead(queued < RUN_BYTES);
+        channel.config().setAutoRead(mayRead());
         account();
     }
 
     private void account() {
-        long requests = reader.weight() + queued + WORD_BYTES * (reader.words() + queuedWords);
+        long requests = reader.weight() - reader.unallocated() + queued + WORD_BYTES * (reader.words() + queuedWords);
         long change = (channel.isOpen() ? requests + client.held() + unsent : 0) - held;
         held += change;
         growth.accept(change);
@@ -246,9 +309,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                                                 UPGRADE_MILLIS,
                                                 TimeUnit.MILLISECONDS);
                             } else {
-                                String why = failure == null
-                                        ? NOT_UPGRADED
-                                        : "the log does not answer; see whether a majority of the members is up";
+                                String why = failure == null ? NOT_UPGRADED : NO_ANSWER;
                                 completed(
                                         List.of(operation),
                                         List.of(Reply.error(NO_EFFECT + why)),
@@ -279,9 +340,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
         reserved = lists ? Allowance.BYTES / 2 : isCommand ? service.store().answerBytes(run) : 0;
         reserved = Math.min(Allowance.BYTES, reserved + (added < SMALL_GROWTH ? 0 : added));
         if (reserved == 0
-                || answers.take(reserved, () -> channel.eventLoop().execute(() -> allowed(added > 0, isCommand)))) {
+                || answers.take(
+                        reserved,
+                        () -> channel.eventLoop().execute(() -> allowed(added > 0, isCommand)),
+                        () -> channel.eventLoop().execute(this::givenUp))) {
             ask(run, isCommand);
         }
+    }
+
+    private void givenUp() {
+        reserved = 0;
+        completed(
+                running, Collections.nCopies(running.size(), Reply.error(NO_EFFECT + NO_ANSWER)), null, First.ORDINARY);
     }
 
     private void allowed(boolean grows, boolean isCommand) {
@@ -329,6 +399,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
             channel.eventLoop().schedule(this::resume, RETRY_MILLIS, TimeUnit.MILLISECONDS);
             return;
         }
+        if (cause instanceof LogException late && late.reason() == LogException.Reason.TIMEOUT) {
+            answers.giveUp();
+        }
+        // those that have a turn may wait for the allowance, so a run that holds some of it must not wait for a turn
+        if (reserved == 0 && size(replies) > share && channel.isOpen() && !turn.take()) {
+            parked = replies;
+            return;
+        }
         first = cause == null && replies.isEmpty() ? ifNone : First.ORDINARY;
         try {
             send(
@@ -342,6 +420,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
             abort();
         }
         resume();
+    }
+
+    private static long size(List<Reply> replies) {
+        long size = 0;
+        for (Reply reply : replies) {
+            size += reply.size();
+        }
+        return size;
     }
 
     private void resume() {
@@ -393,6 +479,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(out).addListener(written -> {
             boolean waited = unsent >= UNSENT_BYTES;
             unsent -= size;
+            passTurn();
             if (last) {
                 linger();
             } else if (waited) {

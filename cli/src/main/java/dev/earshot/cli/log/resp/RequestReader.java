@@ -16,6 +16,7 @@ import io.netty.handler.codec.redis.RedisCodecException;
 import io.netty.handler.codec.redis.RedisDecoder;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -35,13 +36,17 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     record Request(List<byte[]> words, int weight) {}
 
     private final BooleanSupplier authenticated;
+    private final BooleanSupplier hasRoom;
     private List<byte[]> words = new ArrayList<>();
     private int missingWords;
     private int missingBytes;
+    private int wordLength;
     private int weight;
     private boolean stopped;
 
-    RequestReader(BooleanSupplier authenticated) {
+    /** @param hasRoom whether a word may be allocated before its bytes have come */
+    RequestReader(BooleanSupplier authenticated, BooleanSupplier hasRoom) {
+        this.hasRoom = hasRoom;
         this.authenticated = authenticated;
     }
 
@@ -60,6 +65,11 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     /** The weight of the request that is being read. */
     int weight() {
         return weight;
+    }
+
+    /** How much of that weight is announced, and takes no memory yet. */
+    int unallocated() {
+        return words.isEmpty() ? 0 : wordLength - words.get(words.size() - 1).length;
     }
 
     /** The number of its words so far. */
@@ -99,7 +109,12 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
         } else if (message instanceof BulkStringRedisContent piece) {
             byte[] word = words.get(words.size() - 1);
             int length = piece.content().readableBytes();
-            piece.content().readBytes(word, word.length - missingBytes, length);
+            int filled = wordLength - missingBytes;
+            if (word.length < filled + length) {
+                word = Arrays.copyOf(word, hasRoom.getAsBoolean() ? wordLength : filled + length);
+                words.set(words.size() - 1, word);
+            }
+            piece.content().readBytes(word, filled, length);
             missingBytes -= length;
         } else {
             throw new RedisCodecException("expected '$'");
@@ -133,7 +148,8 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
         require(length <= BYTES_BEFORE_AUTH || authenticated.getAsBoolean(), "unauthenticated bulk length");
         weight += Integer.BYTES + length;
         require(weight <= ReplicatedLog.MAX_COMMAND_BYTES, "invalid bulk length; the limit of a request is 1 MiB");
-        words.add(new byte[length]);
+        words.add(new byte[hasRoom.getAsBoolean() ? length : 0]);
+        wordLength = length;
         missingBytes = length;
     }
 

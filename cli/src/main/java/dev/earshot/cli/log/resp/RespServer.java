@@ -7,9 +7,11 @@ import dev.earshot.cli.log.kv.CommandFormat;
 import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.log.kv.Operation;
 import dev.earshot.cli.log.kv.Reply;
+import dev.earshot.log.Internals;
 import dev.earshot.log.Read;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
@@ -53,6 +55,7 @@ public final class RespServer implements AutoCloseable {
             1, new DefaultThreadFactory("earshot-resp", true), NioIoHandler.newFactory());
     private final Set<Connection> connections = new HashSet<>();
     private final Allowance answers = new Allowance();
+    private final Turns turns;
     private final Service service;
     private final Access access;
     private final Budget budget;
@@ -74,6 +77,7 @@ public final class RespServer implements AutoCloseable {
         this.service = service;
         this.access = access;
         this.budget = budget;
+        turns = new Turns(budget.connections(), budget.bytes());
         ChannelFuture bound = new ServerBootstrap()
                 .group(thread)
                 .channel(NioServerSocketChannel.class)
@@ -96,6 +100,7 @@ public final class RespServer implements AutoCloseable {
                 access.address().getAddress(),
                 ((InetSocketAddress) bound.channel().localAddress()).getPort());
         thread.scheduleWithFixedDelay(this::reclaim, 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(() -> List.copyOf(connections).forEach(Connection::tick), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Where it listens, as {@code host:port}. */
@@ -108,7 +113,7 @@ public final class RespServer implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel) {
-        if (connections.size() >= budget.connections()) {
+        if (connections.size() >= budget.connections() || !Internals.admits(channel)) {
             // a TLS client could not read the reason without a handshake, which the limit is to save
             List<byte[]> reason =
                     Reply.error("ERR max number of clients reached").parts();
@@ -116,17 +121,18 @@ public final class RespServer implements AutoCloseable {
                     .addListener(ChannelFutureListener.CLOSE);
             return;
         }
+        channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, turns.share));
         // where the platform lacks these options, its own times stay
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEP_ALIVE_SECONDS);
         channel.config()
                 .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEP_ALIVE_SECONDS / PROBES);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
         if (access.tls() != null) {
-            channel.pipeline().addLast(access.tls().newHandler(channel.alloc()));
+            channel.pipeline().addLast(access.tls().newHandler(channel.alloc(), Internals.handshake(channel)));
         }
         Client client = new Client(
                 service, access.password() == null ? null : access.password().getBytes(UTF_8), ++accepted);
-        Connection connection = new Connection(channel, service, client, answers, this::grown);
+        Connection connection = new Connection(channel, service, client, answers, turns, this::grown);
         connections.add(connection);
         var deadline = thread.schedule(
                 () -> client.isAuthenticated() ? null : channel.close(), AUTH_SECONDS, TimeUnit.SECONDS);

@@ -197,4 +197,34 @@ class KeyValueStoreTest {
         assertThat(apply(new Operation(Kind.SET, Operation.GET, 0, words("a", "")), count))
                 .endsWith("xxx");
     }
+
+    @Test
+    void only_commands_that_read_a_large_value_reserve_room_for_it() {
+        apply(operation(Kind.MSET, 0, "page", "x".repeat(600_000), "small", "1"));
+        Operation small = operation(Kind.GET, 0, "small");
+        List<Operation> large = List.of(CommandFormat.transaction(List.of(operation(Kind.GET, 0, "page"))));
+
+        assertThat(store.answerBytes(List.of(small, CommandFormat.transaction(List.of(small)))))
+                .isLessThan(10_000);
+        assertThat(store.answerBytes(large)).isGreaterThanOrEqualTo(600_000);
+        apply(operation(Kind.MSET, 0, "page", "", "other", "x".repeat(600_000)));
+        assertThat(store.answerBytes(large)).isLessThan(10_000);
+    }
+
+    @Test
+    void prolonging_adds_to_times_to_live_and_to_nothing_else() {
+        List<Operation> writes = List.of(
+                operation(Kind.SET, 1000, "a", "v"),
+                operation(Kind.SET, 0, "b", "v"),
+                new Operation(Kind.SET, Operation.AT, 3000, words("c", "v")),
+                CommandFormat.transaction(List.of(operation(Kind.INCRBY, 5, "d"), operation(Kind.EXPIRE, 2000, "d"))));
+        byte[] later = {'K', 'V', 9, 0};
+
+        store.apply(store.prolong(CommandFormat.command(writes), 70));
+
+        assertThat(Stream.of("a", "b", "c", "d").map(key -> apply(operation(Kind.PTTL, 0, key))))
+                .containsExactly(":1070", ":-1", ":3000", ":2070");
+        assertThat(apply(operation(Kind.GET, 0, "d"))).isEqualTo("$1 5");
+        assertThat(store.prolong(later, 70)).isSameAs(later);
+    }
 }

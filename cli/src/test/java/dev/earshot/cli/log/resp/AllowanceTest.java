@@ -12,12 +12,27 @@ class AllowanceTest {
         Allowance allowance = new Allowance();
         List<String> served = new ArrayList<>();
 
-        assertThat(allowance.take(10, () -> served.add("first"))).isTrue();
-        assertThat(allowance.take(Allowance.BYTES, () -> served.add("large"))).isFalse();
-        assertThat(allowance.take(1, () -> served.add("small"))).isFalse();
+        assertThat(allowance.take(10, () -> served.add("first"), () -> {})).isTrue();
+        assertThat(allowance.take(Allowance.BYTES, () -> served.add("large"), () -> {}))
+                .isFalse();
+        assertThat(allowance.take(1, () -> served.add("small"), () -> {})).isFalse();
         allowance.release(10);
         assertThat(served).containsExactly("large");
         allowance.release(Allowance.BYTES);
         assertThat(served).containsExactly("large", "small");
+    }
+
+    @Test
+    void those_that_are_given_up_take_no_bytes() {
+        Allowance allowance = new Allowance();
+        List<String> told = new ArrayList<>();
+        allowance.take(Allowance.BYTES, () -> {}, () -> {});
+        allowance.take(1, () -> told.add("served"), () -> told.add("given up"));
+
+        allowance.giveUp();
+        allowance.release(Allowance.BYTES);
+
+        assertThat(told).containsExactly("given up");
+        assertThat(allowance.take(Allowance.BYTES, () -> {}, () -> {})).isTrue();
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class RequestReaderTest {
     private static List<List<String>> read(boolean authenticated, int piece, String bytes) {
-        EmbeddedChannel channel = new EmbeddedChannel(new RequestReader(() -> authenticated).handlers());
+        EmbeddedChannel channel = new EmbeddedChannel(new RequestReader(() -> authenticated, () -> false).handlers());
         for (int at = 0; at < bytes.length(); at += piece) {
             channel.writeInbound(
                     Unpooled.copiedBuffer(bytes.substring(at, Math.min(bytes.length(), at + piece)), ISO_8859_1));

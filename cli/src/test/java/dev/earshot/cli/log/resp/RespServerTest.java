@@ -7,6 +7,7 @@ import dev.earshot.log.LogHost;
 import dev.earshot.log.Read;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.tls.TestAuthority;
+import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
@@ -17,8 +18,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIMatcher;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -413,7 +421,22 @@ class RespServerTest {
         KeyFiles files = new KeyFiles(
                 folder.resolve("ca.crt"), folder.resolve("p0.crt"), Optional.of(folder.resolve("p0.key")), "");
         new TestAuthority("test").issue(files, "p0", Optional.of("127.0.0.1"), TestAuthority.VALID);
-        var tls = Access.tls(files.certificate(), files.key().orElseThrow());
+        CompletableFuture<String> handshaker = new CompletableFuture<>();
+        var tls = new DelegatingSslContext(
+                Access.tls(files.certificate(), files.key().orElseThrow())) {
+            @Override
+            protected void initEngine(SSLEngine engine) {
+                SSLParameters parameters = engine.getSSLParameters();
+                parameters.setSNIMatchers(List.of(new SNIMatcher(0) {
+                    @Override
+                    public boolean matches(SNIServerName name) {
+                        handshaker.complete(Thread.currentThread().getName());
+                        return true;
+                    }
+                }));
+                engine.setSSLParameters(parameters);
+            }
+        };
         RespServer server = served.own(new RespServer(served.service(0), new Access(Served.FREE, tls, "secret")));
         var trusting = (JdkSslContext) SslContextBuilder.forClient()
                 .trustManager(files.authority().toFile())
@@ -421,7 +444,11 @@ class RespServerTest {
 
         try (Wire wire =
                 new Wire(trusting.context().getSocketFactory().createSocket(Served.FREE.getAddress(), server.port()))) {
+            SSLParameters named = new SSLParameters();
+            named.setServerNames(List.of(new SNIHostName("p0")));
+            ((SSLSocket) wire.socket).setSSLParameters(named);
             assertThat(wire.ask("AUTH secret", "INCR a")).containsExactly("+OK", ":1");
+            assertThat(handshaker.getNow("")).startsWith("earshot-tls");
         }
         assertThat(served.connect(server).send("AUTH secret\r\n").rest()).doesNotContain("OK");
         KeyFiles other =

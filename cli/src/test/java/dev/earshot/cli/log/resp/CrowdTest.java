@@ -1,0 +1,61 @@
+package dev.earshot.cli.log.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Clients whose requests or replies together exceed the budget of a server. */
+class CrowdTest {
+    private static final String VALUE = "x".repeat(400_000);
+    private static final String SET = Wire.request(List.of("SET", "page", VALUE));
+
+    private final Served served = new Served();
+    private final RespServer server =
+            served.own(new RespServer(served.service(1), Served.OPEN, new RespServer.Budget(64, 4 << 20)));
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    @AfterEach
+    void close() throws IOException {
+        served.close();
+        threads.shutdownNow();
+    }
+
+    @Test
+    void large_writes_transactions_and_reads_wait_and_none_is_disconnected() throws Exception {
+        List<Callable<List<String>>> clients = new ArrayList<>();
+        for (int i = 0; i < 24; i++) {
+            Wire wire = served.connect(server).send(SET.substring(0, 100));
+            clients.add(() -> {
+                List<String> replies = wire.send(SET.substring(100) + "MULTI\r\n" + SET + "EXEC\r\n")
+                        .replies(4);
+                replies.addAll(wire.ask("GET page"));
+                return replies;
+            });
+        }
+        assertThat(served.connect(server).ask("INCR small")).containsExactly(":1");
+
+        for (Future<List<String>> replies : threads.invokeAll(clients)) {
+            assertThat(replies.get()).containsExactly("+OK", "+OK", "+QUEUED", "*1 +OK", "$400000 " + VALUE);
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void clients_that_stop_in_a_large_request_pass_on_their_turns() throws IOException {
+        Wire stalled = served.connect(server).send(SET.substring(0, 100));
+        served.connect(server).send(SET.substring(0, 100));
+        assertThat(served.connect(server).ask("INCR small")).containsExactly(":1");
+
+        assertThat(served.connect(server).send(SET).reply()).isEqualTo("+OK");
+        assertThat(stalled.send(SET.substring(100)).reply()).isEqualTo("+OK");
+    }
+}
