@@ -27,6 +27,7 @@ setlocal DisableDelayedExpansion
 rem The names are those of the argument files in lib\earshot\launcher, among which start.sh chooses too.
 if not defined collector set "young="
 if not "%~1"=="verify" if not "%~1"=="log" set "young="
+if defined young if "%~1"=="log" set "young=growing-generation"
 for %%c in (run sample node propose worker log) do if "%~1"=="%%c" set "compiler="
 if defined compiler if "%~1"=="simulate" set "compiler=%inlining%"
 if defined compiler if "%~1 %~2"=="verify --all" set "compiler=%inlining% catalogue"

@@ -303,6 +303,8 @@ class LauncherTest {
         script(folder.resolve("jdk/bin/java"), PRINT_ARGUMENTS);
 
         assertThat(launch(Map.of(), "log", "serve").text())
+                .contains("\n-XX:NewSize=10m\n")
+                .doesNotContain("SharedArchiveFile")
                 .contains("\n-XX:+ExitOnOutOfMemoryError\n")
                 .doesNotContain("Tiered");
     }

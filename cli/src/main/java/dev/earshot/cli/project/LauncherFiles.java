@@ -15,6 +15,7 @@ final class LauncherFiles {
             "start.sh",
             "catalogue.args",
             "collector.args",
+            "growing-generation.args",
             "inlining.args",
             "jdk23.args",
             "member.args",

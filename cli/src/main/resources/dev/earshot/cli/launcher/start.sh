@@ -17,10 +17,10 @@ esac
 
 # Sets options to the names of the argument files for the command line "$@". earshot.cmd chooses among the same files.
 choose_options() {
-  command=${1:-}
+  command=${1:-} subcommand=${2:-}
   collector=collector young=young-generation compiler=quick-compiler inlining=inlining
   yield_to_user
-  case $command in verify | log) ;; *) young= ;; esac
+  case $command in verify) ;; log) young=${young:+growing-generation} ;; *) young= ;; esac
   case $command in
     # where code of ours runs long, not the solver, the optimising compiler is worth what it costs
     run | sample | node | propose | worker | log) compiler= ;;
@@ -75,6 +75,8 @@ yield_to_user() {
 # Sets archive to a class archive (JEP 310) for the jars of the class path $1, in the folder $2 or else in the user's
 # cache. It is made if it is missing or outdated; archive stays empty if that fails.
 use_class_archive() {
+  # a member of a log would keep all of the archive in memory, for the sake of one start
+  case "${command:-} ${subcommand:-}" in 'log serve' | 'log local') return 0 ;; esac
   # an archive fits one JVM, and holds the paths of the jars
   name=$(printf '%s\n' "$real" "$1" | cksum)
   name=${name%% *}-$major.jsa
