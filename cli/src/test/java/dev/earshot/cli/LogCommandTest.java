@@ -122,6 +122,10 @@ class LogCommandTest {
             try (LogHost p1 = builder.join(group, "p1")) {
                 p1.open(KeyValueStore.LOG, new KeyValueStore());
                 assertThat(log("backup group.conf saved --patience 2m").out()).endsWith("RESULT logs=1 sound=true\n");
+                Files.writeString(folder.resolve("saved"), "EarshBak");
+                assertThat(log("backup group.conf saved --patience 2m").exit()).isEqualTo(3);
+                String replace = "backup group.conf saved --patience 2m --replace";
+                assertThat(log(replace).exit()).isZero();
             }
         }
         Files.delete(folder.resolve("journal/p1-log/meta"));
