@@ -303,7 +303,7 @@ class LauncherTest {
         script(folder.resolve("jdk/bin/java"), PRINT_ARGUMENTS);
 
         assertThat(launch(Map.of(), "log", "serve").text())
-                .contains("\n-XX:NewSize=10m\n")
+                .contains("\n-XX:NewSize=24m\n")
                 .doesNotContain("SharedArchiveFile")
                 .contains("\n-XX:+ExitOnOutOfMemoryError\n")
                 .doesNotContain("Tiered");
