@@ -53,8 +53,9 @@ measure() {
   timed cold "$clone/earshot" verify "${target[@]}" "${@:2}"
   timed 'unchanged, the second run' "$clone/earshot" verify "${target[@]}"
   timed 'unchanged, later runs' "$clone/earshot" verify "${target[@]}"
-  timed 'unchanged, by the JUnit API' java -XX:TieredStopAtLevel=1 -Dearshot.cache="$results" \
-    -cp "classes:$clone/cli/target/earshot-cli.jar" Test
+  local test=(java -XX:TieredStopAtLevel=1 -Dearshot.cache="$results" -cp "classes:$clone/cli/target/earshot-cli.jar" Test)
+  "${test[@]}" >out 2>&1
+  timed 'unchanged, by the JUnit API' "${test[@]}"
   cp -R "$results" first
   for edit in claim guard; do
     cp -R "$edit/." classes

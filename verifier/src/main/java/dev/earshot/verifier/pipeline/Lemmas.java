@@ -64,7 +64,7 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
                 steps,
                 Stream.concat(
                                 found.stream().map(Search.Invariant::statement),
-                                ends.stream().map(Search.Step::comment))
+                                ends.stream().map(Search.Step::statement))
                         .toList());
     }
 

@@ -132,4 +132,16 @@ class LemmaTextTest {
                     .isGreaterThanOrEqualTo(3);
         }
     }
+
+    @Test
+    void a_formula_that_is_no_clause_is_not_named_as_one() {
+        format.read(
+                "earshot-lemmas 1\nalways (not (exists (?r PID) (alive ?r)))"
+                        + "\nalways (forall (?p PID) (or (alive ?p) (exists (?r PID) (alive ?r))))",
+                read);
+
+        assertThat(read.invariants())
+                .map(it -> it.claim().name().contains("some process has"))
+                .containsExactly(false, true);
+    }
 }

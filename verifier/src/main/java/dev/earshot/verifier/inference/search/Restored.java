@@ -1,10 +1,17 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
@@ -43,12 +50,38 @@ public final class Restored {
 
     /** Adds a formula that holds at the start of these rounds. */
     public void invariant(Term formula, List<Integer> rounds) {
-        add(new Lemma(formula), rounds.stream());
+        add(lemma(formula), rounds.stream());
     }
 
     /** Adds a property, at those of these rounds at which it is claimed. */
     public void property(GuidedClaim claim, List<Integer> rounds) {
         add(new Lemma(claim, 0), rounds.stream().filter(round -> claim.at(round).isPresent()));
+    }
+
+    /** A name paraphrases a binder of r as the conclusion of a clause. Any other formula is named by its Java. */
+    private static Lemma lemma(Term formula) {
+        List<Term> cases = new ArrayList<>(formula.operands(Operator.OR));
+        if (cases.get(cases.size() - 1) instanceof Bind all
+                && all.is(Binder.FOR_ALL)
+                && all.variables().stream().allMatch(it -> it.equals(Grammar.P) || it.equals(Grammar.Q))) {
+            cases.set(cases.size() - 1, all.body());
+        }
+        return new Lemma(
+                isClause(Terms.or(cases)) ? formula : StoredTerm.of(formula).term());
+    }
+
+    private static boolean isClause(Term term) {
+        if (!Rewriting.contains(term, Clause.R::equals)) {
+            return true;
+        }
+        if (term instanceof Bind bind) {
+            return bind.variables().equals(List.of(Clause.R));
+        }
+        Set<Symbol> plain = Set.of(Operator.OR, Operator.LT, Operator.LE, Operator.ADD, Operator.MUL);
+        return term instanceof Apply apply
+                && plain.contains(apply.symbol())
+                && (apply.is(Operator.OR) || apply.argument(0).sort().equals(Sort.INT))
+                && apply.arguments().stream().allMatch(Restored::isClause);
     }
 
     private void add(Lemma lemma, Stream<Integer> rounds) {
@@ -59,7 +92,9 @@ public final class Restored {
     public void step(Step step) {
         int point = points.before(step.termination(), step.link() + 1);
         if (points.isGap(point)) {
-            step.formula().operands(Operator.AND).forEach(it -> steps.add(new Lemma(it).at(point)));
+            step.formula()
+                    .operands(Operator.AND)
+                    .forEach(it -> steps.add(lemma(it).at(point)));
         }
     }
 
