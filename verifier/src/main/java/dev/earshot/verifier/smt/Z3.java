@@ -185,7 +185,12 @@ final class Z3 {
                     () -> assumed.length == 0 ? solver.check() : solver.check(assumed),
                     Duration.ofMillis(millis),
                     stop,
-                    GRACE);
+                    GRACE,
+                    () -> {
+                        if (cancelled || late.get()) {
+                            interrupt(context);
+                        }
+                    });
         } catch (Z3Exception e) {
             return unknown("the solver failed: " + e.getMessage(), 0);
         }

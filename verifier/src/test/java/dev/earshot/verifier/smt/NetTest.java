@@ -81,4 +81,28 @@ class NetTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("out of memory");
     }
+
+    @Test
+    void a_call_that_has_missed_the_first_request_to_stop_is_reminded() {
+        CountDownLatch reminded = new CountDownLatch(2);
+
+        assertThat(Net.caught(() -> reminded.await(2, TimeUnit.MINUTES), LONG, () -> {}, LONG, reminded::countDown))
+                .contains(true);
+    }
+
+    @Test
+    void an_interrupted_caller_waits_until_the_call_has_stopped_and_stays_interrupted() {
+        CountDownLatch stoppedAndReminded = new CountDownLatch(2);
+        Thread.currentThread().interrupt();
+
+        var answer = Net.caught(
+                () -> stoppedAndReminded.await(2, TimeUnit.MINUTES),
+                LONG,
+                stoppedAndReminded::countDown,
+                LONG,
+                stoppedAndReminded::countDown);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(answer).contains(true);
+    }
 }

@@ -28,6 +28,9 @@ public final class Net {
 
     private static final long SHORTEST_WAIT = Duration.ofMillis(10).toNanos();
 
+    /** Z3 forgets a request to stop that comes before its check, so a waiting caller repeats it this often. */
+    private static final long LONGEST_WAIT = Duration.ofMillis(100).toNanos();
+
     private Net() {}
 
     /**
@@ -38,25 +41,43 @@ public final class Net {
      * @param stop asks the call to come back
      */
     public static <T> Optional<T> caught(Callable<T> call, Duration time, Runnable stop, Duration grace) {
+        return caught(call, time, stop, grace, () -> {});
+    }
+
+    /**
+     * The same with a reminder, which runs now and then while the call lasts. If the caller is interrupted, the call is
+     * asked to stop and gets its grace period; the interrupt stays set.
+     */
+    public static <T> Optional<T> caught(
+            Callable<T> call, Duration time, Runnable stop, Duration grace, Runnable reminder) {
         Work<T> work = new Work<>(call);
         Future<T> answer = THREADS.submit(work);
-        return within(answer, work, time).or(() -> {
-            stop.run();
-            return within(answer, work, grace);
+        return within(answer, work, time, reminder).or(() -> {
+            boolean interrupted = Thread.interrupted();
+            try {
+                stop.run();
+                return within(answer, work, grace, reminder);
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
         });
     }
 
-    private static <T> Optional<T> within(Future<T> answer, Work<T> work, Duration time) {
+    private static <T> Optional<T> within(Future<T> answer, Work<T> work, Duration time, Runnable reminder) {
         long used = work.used() + time.toNanos();
         long end = System.nanoTime() + PATIENCE * time.toNanos();
         while (true) {
             long left = Math.min(used - work.used(), end - System.nanoTime());
             try {
-                return Optional.of(answer.get(Math.max(left, SHORTEST_WAIT), TimeUnit.NANOSECONDS));
+                return Optional.of(
+                        answer.get(Math.max(Math.min(left, LONGEST_WAIT), SHORTEST_WAIT), TimeUnit.NANOSECONDS));
             } catch (TimeoutException e) {
                 if (left <= SHORTEST_WAIT) {
                     return Optional.empty();
                 }
+                reminder.run();
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof RuntimeException cause) {
                     throw cause;
