@@ -29,6 +29,7 @@
     <module>parent</module>
     <module>specs</module>
     <module>rounds-runtime</module>
+    <module>akka</module>
     <module>verifier</module>
     <module>protocols</module>
     <module>replicated-log</module>
@@ -66,6 +67,7 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.earshot</groupId><artifactId>earshot-akka</artifactId><version>${project.version}</version><type>pom</type></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-replicated-log</artifactId><version>${project.version}</version></dependency>

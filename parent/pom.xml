@@ -43,6 +43,11 @@
     <dependencies>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-bom_2.13</artifactId><version>${akka.version}</version><type>pom</type><scope>import</scope></dependency>
+      <!-- Earshot's own build and command have no LMDB. No module names this artifact, so users inherit no exclusion. -->
+      <dependency>
+        <groupId>com.typesafe.akka</groupId><artifactId>akka-distributed-data_2.13</artifactId><version>${akka.version}</version>
+        <exclusions><exclusion><groupId>org.lmdbjava</groupId><artifactId>lmdbjava</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>1.4.9</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId></dependency>
+    <!-- named again, since earshot-akka beside the log would exclude them from the runtime -->
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
+    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exporter-httpserver</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId><scope>test</scope></dependency>

@@ -14,10 +14,7 @@
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_2.13</artifactId></dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_2.13</artifactId>
-      <exclusions><exclusion><groupId>org.lmdbjava</groupId><artifactId>lmdbjava</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_2.13</artifactId></dependency>
     <!-- these three are named so that users get the tested versions, not the older ones that Akka asks for -->
     <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>

@@ -8,7 +8,7 @@
 @SuppressWarnings({"module", "exports"})
 open module dev.earshot.verifier {
     requires transitive dev.earshot.specs;
-    requires com.fasterxml.jackson.databind;
+    requires com.fasterxml.jackson.core;
     requires java.compiler;
     requires java.management;
     requires org.objectweb.asm;

@@ -197,7 +197,10 @@ class ArchiveTest {
         Files.writeString(
                 Files.createDirectory(work.resolve("made")).resolve("pom.xml"),
                 Files.readString(released)
-                        .replace("earshot-specs", "earshot-replicated-log")
+                        // LMDB is Akka's own, and this build has not fetched it
+                        .replace(
+                                "earshot-specs</artifactId>",
+                                "earshot-replicated-log</artifactId><exclusions><exclusion><groupId>org.lmdbjava</groupId><artifactId>*</artifactId></exclusion></exclusions>")
                         .replaceFirst("(earshot-verifier</artifactId>)\\s*<scope>test</scope>", "$1"));
 
         succeed(work, "earshot new --upgrade made");
@@ -209,7 +212,8 @@ class ArchiveTest {
         assertThat(Stream.of(Files.readString(work.resolve("made/jars")).split(File.pathSeparator, -1))
                         .map(jar -> Path.of(jar).getFileName().toString()))
                 .anyMatch(jar -> jar.startsWith("netty-handler-4.2."))
-                .anyMatch(jar -> jar.startsWith("jackson-databind-"))
+                .anyMatch(jar -> jar.startsWith("jackson-core-"))
+                .noneMatch(jar -> jar.startsWith("jackson-databind-"))
                 .isSubsetOf(prefix.resolve("lib/earshot/lib").toFile().list());
     }
 }

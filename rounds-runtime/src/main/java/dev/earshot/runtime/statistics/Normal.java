@@ -22,7 +22,14 @@ public final class Normal {
         if (!(probability >= LEAST && probability <= HALF)) {
             throw new IllegalArgumentException("probability = " + probability + "; it is from 1e-300 to 0.5");
         }
-        double z = NormalDistribution.of(0, 1).inverseSurvivalProbability(probability);
-        return Math.rint(z * DIGITS) / DIGITS;
+        try {
+            double z = NormalDistribution.of(0, 1).inverseSurvivalProbability(probability);
+            return Math.rint(z * DIGITS) / DIGITS;
+        } catch (NoClassDefFoundError e) {
+            // Akka would terminate the application's system
+            throw new IllegalArgumentException(
+                    "it needs org.apache.commons:commons-statistics-distribution, which earshot-akka leaves out; add that dependency",
+                    e);
+        }
     }
 }

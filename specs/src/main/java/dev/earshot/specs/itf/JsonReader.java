@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.Reader;
@@ -30,13 +29,7 @@ final class JsonReader {
     /** The values that are in memory together: those of one item of the long array, or all outside it. */
     static final int MAX_VALUES = 5_000_000;
 
-    static final JsonFactory FACTORY = JsonFactory.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(MAX_DEPTH)
-                    .maxStringLength(MAX_STRING)
-                    .build())
-            .build();
+    static final JsonFactory FACTORY = factory();
 
     private static final int MAX_SHARED = 1 << 16;
 
@@ -52,10 +45,25 @@ final class JsonReader {
     private final Map<String, String> shared = new HashMap<>();
 
     private int values;
+    private int depth;
 
     private JsonReader(String file, JsonParser parser) {
         this.file = file;
         this.parser = parser;
+    }
+
+    /** An application chooses the version of Jackson, and one before 2.15 has no limits of its own. */
+    private static JsonFactory factory() {
+        var builder = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+        try {
+            return builder.streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(MAX_DEPTH)
+                            .maxStringLength(MAX_STRING)
+                            .build())
+                    .build();
+        } catch (NoClassDefFoundError older) {
+            return builder.build();
+        }
     }
 
     /**
@@ -76,7 +84,11 @@ final class JsonReader {
                     throw reader.failed("more text after the end of the JSON object");
                 }
                 return value;
-            } catch (StreamConstraintsException e) {
+            } catch (JsonProcessingException e) {
+                // by name, since older versions lack the class
+                if (!e.getClass().getSimpleName().equals("StreamConstraintsException")) {
+                    throw e;
+                }
                 throw reader.failed(
                         "past a limit of traces: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
             }
@@ -93,8 +105,9 @@ final class JsonReader {
         return location == null ? new Json.At(1, 1) : new Json.At(location.getLineNr(), location.getColumnNr());
     }
 
+    @SuppressWarnings("deprecation") // Jackson has the replacement only since 2.13
     private Json.At at() {
-        return at(parser.currentTokenLocation());
+        return at(parser.getTokenLocation());
     }
 
     private MalformedFileException failed(String problem) {
@@ -143,7 +156,10 @@ final class JsonReader {
             throw failed("more than " + MAX_VALUES + " values in one state or outside the states, which is the limit");
         }
         Json.At at = at();
-        return switch (parser.currentToken()) {
+        if (depth++ > MAX_DEPTH) {
+            throw failed("past a limit of traces: more than " + MAX_DEPTH + " levels of nesting");
+        }
+        Json value = switch (parser.currentToken()) {
             case VALUE_STRING -> new Json.Text(share(parser.getText()), at);
             case VALUE_NUMBER_INT ->
                 new Json.Int(
@@ -158,6 +174,8 @@ final class JsonReader {
             case START_OBJECT -> new Json.Record(members(), at);
             default -> throw failed("the number " + parser.getText() + " has a fraction; expected an integer");
         };
+        depth--;
+        return value;
     }
 
     private String share(String text) {

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.report;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.earshot.verifier.report.JsonTrees.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -117,7 +117,7 @@ final class HtmlGraph {
                 .close()
                 .line();
         page.open("script", "type", "application/json")
-                .raw(data().toString().replace("<", "\\u003c"))
+                .raw(JsonTrees.compact(data()).replace("<", "\\u003c"))
                 .close();
         page.close().line();
     }

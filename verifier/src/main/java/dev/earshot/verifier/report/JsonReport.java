@@ -1,8 +1,5 @@
 package dev.earshot.verifier.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -23,6 +20,8 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.report.JsonTrees.JsonNode;
+import dev.earshot.verifier.report.JsonTrees.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +30,6 @@ import java.util.stream.Stream;
 
 /** Everything that is known, as {@code report.schema.json} describes it. */
 final class JsonReport {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private JsonReport() {}
 
@@ -78,9 +76,9 @@ final class JsonReport {
             node.put("nothingClaimed", Accounting.nothingClaimed(report));
         }
         if (!report.inferred().isEmpty()) {
-            node.set("inferred", JsonTrees.array(report.inferred(), NODES::textNode));
+            node.set("inferred", JsonTrees.array(report.inferred(), JsonTrees::string));
         }
-        node.set("notes", JsonTrees.array(report.notes(), NODES::textNode));
+        node.set("notes", JsonTrees.array(report.notes(), JsonTrees::string));
         List<Liveness> liveness = Accounting.liveness(report);
         if (!liveness.isEmpty()) {
             node.set("progress", JsonTrees.array(liveness, JsonReport::progress));
@@ -93,10 +91,10 @@ final class JsonReport {
     private static ObjectNode progress(Liveness liveness) {
         ObjectNode node = JsonTrees.object().put("claim", liveness.claim());
         liveness.crashes().ifPresent(crashes -> node.put("crashes", crashes));
-        node.set("conditions", JsonTrees.array(liveness.conditions(), NODES::textNode));
+        node.set("conditions", JsonTrees.array(liveness.conditions(), JsonTrees::string));
         liveness.from().ifPresent(from -> node.put("from", from));
         node.put("text", liveness.text());
-        return node.set("unchecked", JsonTrees.array(liveness.unchecked(), NODES::textNode));
+        return node.set("unchecked", JsonTrees.array(liveness.unchecked(), JsonTrees::string));
     }
 
     private static ObjectNode warning(Liveness.Warning warning, Sources sources) {
@@ -139,7 +137,7 @@ final class JsonReport {
         node.put("ways", validation.ways());
         node.put("taken", validation.taken());
         node.put("nowhere", validation.nowhere());
-        node.set("missed", JsonTrees.array(validation.missed(), NODES::textNode));
+        node.set("missed", JsonTrees.array(validation.missed(), JsonTrees::string));
         node.put("outOfRange", validation.outOfRange());
         return node;
     }
@@ -211,12 +209,12 @@ final class JsonReport {
             node.put("leaf", unknown.leaf());
         } else if (verdict instanceof Verdict.Given given) {
             node.put("why", Explanation.resting(given));
-            node.set("given", JsonTrees.array(given.claims(), NODES::textNode));
+            node.set("given", JsonTrees.array(given.claims(), JsonTrees::string));
         } else if (verdict instanceof Verdict.Vacuous vacuous) {
             node.put("why", vacuous.why());
         }
         if (verdict instanceof Verdict.Proved proved) {
-            node.set("constraints", JsonTrees.array(proved.constraints(), NODES::textNode));
+            node.set("constraints", JsonTrees.array(proved.constraints(), JsonTrees::string));
         }
         VerdictKind.trace(verdict).ifPresent(trace -> node.set("trace", trace(trace)));
         Explanation.hint(verdict).ifPresent(hint -> node.put("hint", hint));
@@ -240,8 +238,8 @@ final class JsonReport {
                             fields.forEach(process::put);
                             return process;
                         })));
-        node.set("details", JsonTrees.array(diagnosis.details(), NODES::textNode));
-        node.set("paste", JsonTrees.array(diagnosis.paste(), NODES::textNode));
+        node.set("details", JsonTrees.array(diagnosis.details(), JsonTrees::string));
+        node.set("paste", JsonTrees.array(diagnosis.paste(), JsonTrees::string));
         return node;
     }
 
@@ -257,7 +255,7 @@ final class JsonReport {
         ObjectNode node = JsonTrees.object();
         node.put("from", held.from()).put("to", held.to());
         node.put("smallest", held.smallest()).put("largest", held.largest());
-        node.set("near", JsonTrees.array(held.further(), NODES::numberNode));
+        node.set("near", JsonTrees.array(held.further(), JsonTrees::number));
         return node.put("values", held.values());
     }
 
@@ -271,7 +269,7 @@ final class JsonReport {
         node.set("coordinators", JsonTrees.array(schedule.coordinators(), JsonReport::pid));
         node.set("coins", JsonTrees.array(schedule.coins(), JsonReport::toss));
         node.set("heardOf", JsonTrees.array(schedule.rounds(), JsonReport::heardOf));
-        node.set("fields", JsonTrees.array(trace.fields(), NODES::textNode));
+        node.set("fields", JsonTrees.array(trace.fields(), JsonTrees::string));
         node.set("states", JsonTrees.array(trace.states(), JsonReport::state));
         trace.violation().ifPresent(violation -> node.set("violation", violation(violation)));
         node.put("table", trace.table());
@@ -292,7 +290,7 @@ final class JsonReport {
     }
 
     private static JsonNode pid(Pid pid) {
-        return NODES.numberNode(pid.index());
+        return JsonTrees.number(pid.index());
     }
 
     private static JsonNode toss(RecordedCoins.Toss toss) {
@@ -329,17 +327,17 @@ final class JsonReport {
     /** Booleans and integers as such, nothing as null, any other value as text. */
     private static JsonNode value(Object value) {
         if (value == null) {
-            return NODES.nullNode();
+            return JsonTrees.NULL;
         }
         if (value instanceof Optional<?> || Kind.of(value.getClass()) == Kind.OPTIONAL_NUMBER) {
             return value(Stream.of(Parts.of(value)).findAny().orElse(null));
         }
         if (value instanceof Boolean bool) {
-            return NODES.booleanNode(bool);
+            return JsonTrees.bool(bool);
         }
         if (value instanceof Integer || value instanceof Long || value instanceof Short || value instanceof Byte) {
-            return NODES.numberNode(((Number) value).longValue());
+            return JsonTrees.number(((Number) value).longValue());
         }
-        return NODES.textNode(StateFields.show(value));
+        return JsonTrees.string(StateFields.show(value));
     }
 }

@@ -1,7 +1,5 @@
 package dev.earshot.verifier.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.lockstep.Moment;
@@ -13,6 +11,8 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.RoundReport;
 import dev.earshot.verifier.report.Causes.Consequence;
+import dev.earshot.verifier.report.JsonTrees.JsonNode;
+import dev.earshot.verifier.report.JsonTrees.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -297,7 +297,7 @@ final class SarifReport {
 
     /** The same for the same claim wherever its lines move. */
     private static void fingerprint(ObjectNode result, String className, String name) {
-        String rule = result.get("ruleId").asText();
+        String rule = result.getText("ruleId");
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest((rule + "\n" + className + "\n" + name).getBytes(StandardCharsets.UTF_8));
