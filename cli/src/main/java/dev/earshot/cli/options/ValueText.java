@@ -5,6 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Comparators;
 import dev.earshot.specs.values.Container;
@@ -72,7 +73,7 @@ public final class ValueText {
         return switch (Kind.of(value.getClass())) {
             case ENUM -> ((Enum<?>) value).name();
             case STRING, CHAR -> '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-            default -> value.toString();
+            default -> Textual.of(value.getClass()).isPresent() ? "\"" + value + "\"" : value.toString();
         };
     }
 
@@ -142,6 +143,10 @@ public final class ValueText {
             case SEALED -> named(type.alternatives());
             case VOID -> oneOf(List.of("-"));
             case OTHER -> {
+                var textual = Textual.of(type.raw());
+                if (textual.isPresent()) {
+                    yield textual.get().parse(string());
+                }
                 if (!type.raw().isAssignableFrom(Integer.class)) {
                     throw new IllegalArgumentException("values of " + type + " cannot be read from text");
                 }

@@ -17,6 +17,7 @@ import dev.earshot.specs.values.Comparators;
 import dev.earshot.specs.values.Parts;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -204,6 +206,12 @@ final class ValueCodecs {
     }
 
     private static ValueCodec other(Place place) {
+        if (place.type().raw() == UUID.class) {
+            return JdkCodec.IDENTIFIER;
+        }
+        if (place.type().raw() == Instant.class) {
+            return JdkCodec.INSTANT;
+        }
         if (place.type().raw() == Bytes.class) {
             return new Raw(it -> ((Bytes) it).toArray(), Bytes::of);
         }

@@ -4,6 +4,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Parts;
 import java.math.BigInteger;
@@ -113,7 +114,8 @@ final class FrozenInputs {
             case SET, COLLECTION, ARRAY -> composite(type, length(depth), depth);
             case OPTIONAL_NUMBER -> composite(type, dice.oneIn(3) ? 0 : 1, depth);
             case OBJECT -> composite(type, type.components().size(), depth);
-            case VARIABLE, OTHER -> throw new Failed();
+            case VARIABLE, OTHER ->
+                Textual.of(type.raw()).orElseThrow(Failed::new).sample(number);
         };
     }
 

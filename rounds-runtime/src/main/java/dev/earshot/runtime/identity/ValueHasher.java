@@ -5,6 +5,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.ContentOrder;
 import dev.earshot.specs.values.Parts;
@@ -65,9 +66,13 @@ final class ValueHasher {
             case SET -> list(type.content(), Arrays.asList(ContentOrder.sorted(Parts.of(value), false)), depth);
             case RECORD, OBJECT -> record(type, value, depth);
             case SEALED -> alternative(type, value, depth);
-            // only in the state of a member without a journal
+            // a UUID or an Instant that is no input counts as 0, as members of earlier releases expect
             case VARIABLE, OTHER ->
-                isOpaque(Kind.of(value.getClass())) ? 0 : of(ValueType.of(value.getClass()), value, depth + 1);
+                Textual.isSample(value)
+                        ? text(value.toString())
+                        : isOpaque(Kind.of(value.getClass()))
+                                ? 0
+                                : of(ValueType.of(value.getClass()), value, depth + 1);
         };
     }
 

@@ -5,6 +5,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Comparators;
 import dev.earshot.specs.values.Container;
@@ -66,6 +67,10 @@ final class Decoding {
             case SEALED -> alternative(json, type);
             case VARIABLE -> ofKind(json);
             case VOID, OTHER -> {
+                Optional<Textual> textual = Textual.of(type.raw());
+                if (textual.isPresent()) {
+                    yield expect.textual(json, textual.get());
+                }
                 if (type.raw() != Object.class && type.raw() != Comparable.class) {
                     throw unreadable(json, type);
                 }

@@ -2,6 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.types.Textual;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,6 +96,17 @@ record Expect(String file) {
         throw instead(json, "a number such as {\"#unserializable\":\"0.5\"}");
     }
 
+    Object textual(Json json, Textual type) {
+        if (json instanceof Json.Record record && record.members().get("#unserializable") instanceof Json.Text text) {
+            try {
+                return type.parse(text.value());
+            } catch (IllegalArgumentException e) {
+                throw failed(json, e.getMessage());
+            }
+        }
+        throw instead(json, "a value such as {\"#unserializable\":\"" + type.sample(0) + "\"}");
+    }
+
     /** A process among n, such as {@code p2}. */
     Pid pid(Json json, int n) {
         String text = string(json, "a process");
@@ -166,6 +178,9 @@ record Expect(String file) {
                 && record.members().get("tag") instanceof Json.Text tag
                 && tag.value().equals("None")) {
             return "-";
+        }
+        if (json instanceof Json.Record record && record.members().get("#unserializable") instanceof Json.Text text) {
+            return text.value();
         }
         if (json instanceof Json.Int || json instanceof Json.Record) {
             return bigInteger(json, "an input").toString();

@@ -14,6 +14,7 @@ import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -47,6 +48,8 @@ public final class Content {
             Integer.class,
             Long.class,
             String.class,
+            UUID.class,
+            Instant.class,
             BigInteger.class,
             BigDecimal.class,
             Class.class,
@@ -68,7 +71,6 @@ public final class Content {
     private static final Set<Class<?>> VALUES = Set.of(
             Double.class,
             Float.class,
-            UUID.class,
             URI.class,
             Locale.class,
             OptionalInt.class,

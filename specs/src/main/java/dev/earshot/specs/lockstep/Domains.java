@@ -10,6 +10,7 @@ import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Copier;
 import dev.earshot.specs.values.Parts;
@@ -313,6 +314,10 @@ public final class Domains {
         }
         if (kind == Kind.STRING) {
             return first(largest + 1, i -> "v" + i);
+        }
+        var textual = Textual.of(place.type().raw());
+        if (textual.isPresent()) {
+            return first(largest + 1, textual.get()::sample);
         }
         if (kind == Kind.DOUBLE) {
             return first(largest + 1, i -> (double) i);

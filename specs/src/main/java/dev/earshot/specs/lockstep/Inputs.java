@@ -3,6 +3,7 @@ package dev.earshot.specs.lockstep;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
@@ -62,6 +63,7 @@ public final class Inputs {
         return resolved.kind().isInteger()
                 || type == Boolean.class
                 || type == String.class
+                || Textual.of(type).isPresent()
                 || type == Void.class
                 || type.isEnum();
     }
@@ -114,7 +116,7 @@ public final class Inputs {
                 }
             }
         }
-        throw unreadable(text);
+        return Textual.of(type).orElseThrow(() -> unreadable(text)).parse(text);
     }
 
     private IllegalArgumentException unreadable(String text) {

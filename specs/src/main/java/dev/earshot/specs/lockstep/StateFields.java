@@ -9,6 +9,7 @@ import dev.earshot.specs.parts.Side;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.Textual;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.ContentOrder;
 import dev.earshot.specs.values.Copier;
@@ -249,7 +250,8 @@ public final class StateFields<P> {
     private static boolean mayChange(ValueType type) {
         return switch (type.kind()) {
             case VOID -> true;
-            case OTHER -> type.raw() != Comparable.class;
+            case OTHER ->
+                type.raw() != Comparable.class && Textual.of(type.raw()).isEmpty();
             default -> false;
         };
     }
