@@ -1,6 +1,7 @@
 package dev.earshot.log.typed;
 
 import akka.actor.DeadLetterSuppression;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.MailboxSelector;
@@ -29,7 +30,7 @@ import java.util.function.Function;
  */
 public final class LogBehavior {
     /** A message to the actor, from its own actor system: commands and replies have no serializer. */
-    public interface Command<S> {}
+    public interface Command<S> extends NoSerializationVerificationNeeded {}
 
     /** As {@link ReplicatedLog#append}. The commands of one sender are applied in order. */
     @SuppressWarnings("ArrayRecordComponent") // the log takes arrays, and does not copy them

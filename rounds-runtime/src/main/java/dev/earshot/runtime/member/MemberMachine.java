@@ -9,6 +9,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -419,6 +420,16 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /** Whether the instance has started here, or never will. */
     public boolean hasUsed(long number) {
         return live.used().contains(number);
+    }
+
+    /**
+     * A copy of the {@linkplain #hasUsed used} numbers.
+     *
+     * @hidden
+     */
+    @Internal
+    public UsedNumbers used() {
+        return live.used().copy();
     }
 
     /** The result of the instance, which may not be kept yet; null if none is known. */

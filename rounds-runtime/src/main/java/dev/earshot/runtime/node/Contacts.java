@@ -17,10 +17,14 @@ final class Contacts {
 
     private static final long SUSPECT_ON_WIRE_1 = 2_500_000_000L;
 
+    /** A carrier queues what a frozen peer does not take, so a peer gets this many bytes between two signs of life. */
+    static final int MOST_UNANSWERED = 16 << 20;
+
     private final int self;
     private final Links links;
     private final Notices notices;
     private final long[] lastHeard;
+    private final long[] unanswered;
     /** Whom each process has last reported as silent; null on wire 1, which has no such report. */
     private final PidSet[] reported;
 
@@ -33,6 +37,7 @@ final class Contacts {
         this.links = links;
         this.notices = notices;
         this.lastHeard = new long[n];
+        this.unanswered = new long[n];
         this.reported = new PidSet[n];
     }
 
@@ -44,11 +49,24 @@ final class Contacts {
     /** Returns who is still suspected. */
     PidSet heard(int from, long now) {
         lastHeard[from] = now;
+        // a peer that speaks and does not hear has taken nothing
+        if (reported[from] == null || !reported[from].contains(self)) {
+            unanswered[from] = 0;
+        }
         if (silent.contains(from)) {
             silent = silent.without(Pid.of(from));
             judge();
         }
         return suspected;
+    }
+
+    void sent(int to, int bytes) {
+        unanswered[to] += bytes;
+    }
+
+    /** Whether the peer is to get only signs of life until it answers. */
+    boolean isSaturated(int peer) {
+        return unanswered[peer] >= MOST_UNANSWERED;
     }
 
     void reports(int from, PidSet itsSilent) {

@@ -11,7 +11,6 @@ import java.util.List;
 
 /** Takes the frames of other members. It checks their senders, and passes their parts on. */
 final class FrameInbox {
-    private final int self;
     private final Wire wire;
     private final Links links;
     private final Contacts contacts;
@@ -19,8 +18,7 @@ final class FrameInbox {
     private final Notices notices;
     private long unlinked;
 
-    FrameInbox(int self, Wire wire, Links links, Contacts contacts, Groups<?> groups, Notices notices) {
-        this.self = self;
+    FrameInbox(Wire wire, Links links, Contacts contacts, Groups<?> groups, Notices notices) {
         this.wire = wire;
         this.links = links;
         this.contacts = contacts;
@@ -53,8 +51,8 @@ final class FrameInbox {
     private void pass(int from, Frame.Part part) {
         if (part instanceof Frame.Messages messages) {
             groups.receive(from, messages);
-        } else if (part instanceof Frame.Input input && input.process() == self) {
-            groups.propose(input.group(), input.instance(), input.value(), null);
+        } else if (part instanceof Frame.Input input) {
+            groups.receive(from, input);
         }
     }
 

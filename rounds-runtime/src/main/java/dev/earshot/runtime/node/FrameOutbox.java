@@ -7,6 +7,9 @@ import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Links;
 import dev.earshot.runtime.wire.Wire;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Packs the messages of all groups into as few frames as possible. */
@@ -14,6 +17,7 @@ final class FrameOutbox {
     private final int self;
     private final Wire wire;
     private final Links links;
+    private final Contacts contacts;
     private final Ports ports;
     private final Notices notices;
     /** The parts for each process. The header is written last, since it tells how far the journal has come. */
@@ -23,12 +27,16 @@ final class FrameOutbox {
     /** Whether a frame has gone to the process since the last heartbeat. */
     private final boolean[] served;
 
+    /** The instances with a message that cannot be sent, and why. */
+    private final Map<Groups.Name, String> unsendable = new LinkedHashMap<>();
+
     private long dropped;
 
-    FrameOutbox(int n, int self, Wire wire, Links links, Ports ports, Notices notices) {
+    FrameOutbox(int n, int self, Wire wire, Links links, Contacts contacts, Ports ports, Notices notices) {
         this.self = self;
         this.wire = wire;
         this.links = links;
+        this.contacts = contacts;
         this.ports = ports;
         this.notices = notices;
         this.bodies = Stream.generate(ByteWriter::new).limit(n).toArray(ByteWriter[]::new);
@@ -37,7 +45,7 @@ final class FrameOutbox {
 
     /** Adds a part that may leave at once. */
     void add(int to, Frame.Part part) {
-        if (!links.isLinked(to)) {
+        if (!links.isLinked(to) || contacts.isSaturated(to)) {
             dropped++;
             return;
         }
@@ -49,7 +57,8 @@ final class FrameOutbox {
             if (out.size() <= Carrier.LARGEST - Wire.LARGEST_HEADER) {
                 return;
             }
-            obstacle = "it has more than " + Carrier.LARGEST + " bytes";
+            obstacle = "its frame has " + (out.size() - before + Wire.LARGEST_HEADER) + " bytes, and " + Carrier.LARGEST
+                    + " fit; let the round send less, such as hashes or keys";
         } catch (RuntimeException e) {
             obstacle = e.getMessage();
         }
@@ -61,6 +70,10 @@ final class FrameOutbox {
             Batch second = messages.batch().split();
             add(to, part);
             add(to, new Frame.Messages(messages.group(), second));
+        } else if (part instanceof Frame.Messages messages) {
+            dropped++;
+            unsendable.putIfAbsent(
+                    new Groups.Name(messages.group(), messages.batch().instance(0)), obstacle);
         } else {
             dropped++;
             notices.complain("drops a message of its own: " + obstacle);
@@ -78,6 +91,7 @@ final class FrameOutbox {
         byte[] frame = Arrays.copyOf(header, header.length + body.length);
         System.arraycopy(body, 0, frame, header.length, body.length);
         served[to] = true;
+        contacts.sent(to, body.length);
         ports.send(to, frame);
     }
 
@@ -105,6 +119,15 @@ final class FrameOutbox {
             }
             served[to] &= !beat;
         }
+    }
+
+    boolean hasUnsendable() {
+        return !unsendable.isEmpty();
+    }
+
+    void drainUnsendable(BiConsumer<Groups.Name, String> failed) {
+        unsendable.forEach(failed);
+        unsendable.clear();
     }
 
     long dropped() {

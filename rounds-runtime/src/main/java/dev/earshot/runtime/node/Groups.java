@@ -37,7 +37,7 @@ import java.util.function.ObjLongConsumer;
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
 final class Groups<P extends RoundProcess<?, ?>> {
-    private record Name(int group, long instance) {}
+    record Name(int group, long instance) {}
 
     private static final Comparator<Name> IN_ORDER =
             Comparator.comparingLong(Name::instance).thenComparingInt(Name::group);
@@ -55,6 +55,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final ProcessContext<P> context;
     private final IntFunction<Journal<P>> journals;
     private final FrameOutbox outbox;
+    private final SharedInputs shared;
     private final Probe<P> probe;
     private final LongFunction<?> joining;
     private final long seed;
@@ -101,6 +102,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.context = context;
         this.journals = journals;
         this.outbox = outbox;
+        this.shared = new SharedInputs(
+                PidSet.all(context.n()).without(context.self()), share(count, settings.results()) + FEWEST, outbox);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
         this.joining = inputs == null
@@ -210,6 +213,10 @@ final class Groups<P extends RoundProcess<?, ?>> {
         Undecided it = undecided.get(name);
         if (it != null) {
             it.ask(asker);
+            if (it.input == null && isAdmitted()) {
+                // an instance from the journal has had no input to offer
+                share(it, input);
+            }
             return;
         }
         boolean over = isAdmitted() && machine(group).hasUsed(instance);
@@ -292,7 +299,30 @@ final class Groups<P extends RoundProcess<?, ?>> {
         }
         invariants.starts(it.name.instance(), barred);
         heard.add(it.name.instance(), it.name.instance());
+        share(it, it.input);
         machine.start(it.name.instance(), it.input, it, now);
+    }
+
+    private void share(Undecided it, Object input) {
+        if (settings.sharesInputs()) {
+            shared.offer(it.name, input, !it.askers.isEmpty(), now);
+        }
+    }
+
+    void repeatOffers() {
+        shared.repeat(suspected, now);
+    }
+
+    /** Ends an instance with a failure. One that has a result only loses the message. */
+    void fail(Name name, String obstacle) {
+        Undecided it = undecided.get(name);
+        MemberMachine<P> machine = machine(name.group());
+        if (it == null || machine.result(name.instance()) != null) {
+            notices.complain("drops a message of its own: " + obstacle);
+        } else {
+            it.failure = context.self() + " cannot send a message: " + obstacle;
+            machine.abandon(name.instance());
+        }
     }
 
     /** The asker is gone. */
@@ -305,8 +335,24 @@ final class Groups<P extends RoundProcess<?, ?>> {
             Batch batch = messages.batch();
             for (int i = 0; i < batch.size(); i++) {
                 heard.add(batch.instance(i), batch.instance(i));
+                shared.taken(from, messages.group(), batch.instance(i));
             }
             machine(messages.group()).receive(from, batch, now);
+        }
+    }
+
+    /** A shared input for an instance that is over here goes back to its sender, which then stops offering it. */
+    void receive(int from, Frame.Input input) {
+        if (input.process() == from) {
+            shared.taken(from, input.group(), input.instance());
+        } else if (input.process() == settings.self()) {
+            propose(input.group(), input.instance(), input.value(), null);
+            if (settings.sharesInputs()
+                    && isAdmitted()
+                    && machine(input.group()).hasUsed(input.instance())
+                    && !undecided.containsKey(new Name(input.group(), input.instance()))) {
+                outbox.add(from, input);
+            }
         }
     }
 
@@ -365,6 +411,10 @@ final class Groups<P extends RoundProcess<?, ?>> {
         return all;
     }
 
+    History history(int group) {
+        return new History(machine(group));
+    }
+
     InstanceSet heard() {
         return heard;
     }
@@ -400,6 +450,9 @@ final class Groups<P extends RoundProcess<?, ?>> {
         final Name name;
         final Object input;
         final long since = now;
+        /** Why the member has ended it; otherwise null. */
+        String failure;
+
         final List<Consumer<Reply>> askers = new ArrayList<>(1);
 
         Undecided(Name name, Object input) {
@@ -417,6 +470,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
             invariants.hasOutcome(name.instance(), undecided.remove(name, this));
             lowest = null;
             Reply reply = new Reply(name.group(), name.instance(), kind, number, value);
+            shared.ended(name, reply.isResult() ? value : null);
             if (reply.isResult()) {
                 invariants.resultLeaves(name.instance());
             }
@@ -446,7 +500,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
         @Override
         public void absent(int process) {
-            reply(Reply.Kind.ABSENT, 0, null);
+            reply(failure == null ? Reply.Kind.ABSENT : Reply.Kind.FAILED, 0, failure);
         }
 
         @Override

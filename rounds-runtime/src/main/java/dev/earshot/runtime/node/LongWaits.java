@@ -23,7 +23,7 @@ final class LongWaits {
                 .filter(it -> it.nanos() > LONG_WAIT && now - lastSaid > Math.max(LONG_WAIT, it.nanos() / 2))
                 .ifPresent(it -> {
                     lastSaid = now;
-                    notices.say("has waited " + Duration.ofNanos(it.nanos()).toSeconds() + " s for instance "
+                    notices.warn("has waited " + Duration.ofNanos(it.nanos()).toSeconds() + " s for instance "
                             + it.instance() + ", the oldest of " + groups.undecided() + ": in round " + (it.round() + 1)
                             + " it has heard of " + it.heard()
                             + "; the others are down, cut off, or have no input for it");

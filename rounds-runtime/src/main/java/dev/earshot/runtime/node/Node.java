@@ -78,7 +78,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
         this.held = held;
         this.thread = new MemberThread(self);
         this.reader = settings.notices;
-        this.notices = new Notices(self, this::notice, this::now);
+        this.notices = new Notices(self, this::notice, this::warning, this::now);
         RoundPolicy policy = settings.policy == null ? config.policy() : settings.policy;
         ProcessContext.check(settings.protocol, n, policy);
         Blueprint<P> blueprint = new Blueprint<>(

@@ -81,7 +81,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.ports = ports;
         this.now = ports.now();
         this.nextHeartbeat = now;
-        this.notices = new Notices(self, ports::notice, ports::now);
+        this.notices = new Notices(self, ports::notice, ports::warning, ports::now);
         Site site = Site.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
         site.startedAt(now);
         this.context = ProcessContext.of(blueprint.protocol, site, settings.policy());
@@ -114,7 +114,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         refuseIfWentBack();
         this.invariants = new Invariants(self, this::isSynced);
         this.contacts = new Contacts(n, self, links, notices);
-        this.outbox = new FrameOutbox(n, self, blueprint.wire, links, ports, notices);
+        this.outbox = new FrameOutbox(n, self, blueprint.wire, links, contacts, ports, notices);
         this.groups = new Groups<>(
                 blueprint,
                 settings,
@@ -129,7 +129,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 now,
                 this::outcome);
         this.intake = new Intake(settings.intakeBytes());
-        this.inbox = new FrameInbox(self, blueprint.wire, links, contacts, groups, notices);
+        this.inbox = new FrameInbox(blueprint.wire, links, contacts, groups, notices);
         this.waits = new LongWaits(groups, notices, now);
     }
 
@@ -235,6 +235,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
      * @throws RefusedException if the member must stop, as on a full disk
      */
     public long finish() {
+        if (outbox.hasUnsendable()) {
+            outbox.drainUnsendable(groups::fail);
+        }
         readFrames();
         groups.suspect(contacts.suspected(now));
         sync(groups.tick());
@@ -242,6 +245,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         boolean beat = now >= nextHeartbeat;
         boolean hellos = beat && beats++ % BEATS_PER_HELLO == 0;
         invariants.hellosLeave(!links.needsSync(), position());
+        if (beat) {
+            groups.repeatOffers();
+        }
         outbox.flush(beat, hellos);
         if (beat) {
             nextHeartbeat = now + HEARTBEAT;
@@ -250,7 +256,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             contacts.report(now);
             waits.report(now);
         }
-        return Math.min(next, nextHeartbeat);
+        return outbox.hasUnsendable() ? now : Math.min(next, nextHeartbeat);
     }
 
     private void readFrames() {
@@ -309,6 +315,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     /** The durable results that it remembers. */
     public List<Decision<Object>> results() {
         return groups.results();
+    }
+
+    /** What it knows of the instances of a group; empty until it is admitted. */
+    public Optional<History> history(int group) {
+        return groups.isAdmitted() ? Optional.of(groups.history(group)) : Optional.empty();
     }
 
     /** Whether it takes no part in the instance, since an earlier incarnation may have. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param intakeBytes it drops a frame if more than this many bytes would wait for a turn
  * @param fileBytes the size up to which a file of the journal grows before a checkpoint
  * @param joining gives its input for an instance that others began; null if it waits for a proposal
+ * @param sharesInputs whether it offers its inputs to the members that have none
  * @hidden
  */
 @Internal
@@ -28,7 +29,21 @@ public record NodeSettings(
         int results,
         int intakeBytes,
         int fileBytes,
-        @Nullable LongFunction<?> joining) {
+        @Nullable LongFunction<?> joining,
+        boolean sharesInputs) {
     /** The intake of a deployed member, in bytes. */
     public static final int INTAKE = 8 << 20;
+
+    /** For a member that keeps its inputs to itself. */
+    public NodeSettings(
+            int self,
+            boolean first,
+            RoundPolicy policy,
+            int mostInstances,
+            int results,
+            int intakeBytes,
+            int fileBytes,
+            @Nullable LongFunction<?> joining) {
+        this(self, first, policy, mostInstances, results, intakeBytes, fileBytes, joining, false);
+    }
 }

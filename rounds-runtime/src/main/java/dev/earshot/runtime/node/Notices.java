@@ -14,14 +14,16 @@ final class Notices {
 
     private final int self;
     private final Consumer<String> reader;
+    private final Consumer<String> warnings;
     private final Set<String> recent = new HashSet<>();
     private final AtomicLong refused = new AtomicLong();
     private final LongSupplier clock;
     private long since;
 
-    Notices(int self, Consumer<String> reader, LongSupplier clock) {
+    Notices(int self, Consumer<String> reader, Consumer<String> warnings, LongSupplier clock) {
         this.self = self;
         this.reader = reader;
+        this.warnings = warnings;
         this.clock = clock;
         this.since = clock.getAsLong();
     }
@@ -29,6 +31,11 @@ final class Notices {
     /** Tells a sentence whose subject is the process. */
     synchronized void say(String what) {
         reader.accept("p" + self + " " + what);
+    }
+
+    /** The same for something that has gone wrong. */
+    synchronized void warn(String what) {
+        warnings.accept("p" + self + " " + what);
     }
 
     /** Says a sentence that strangers can cause or word. It limits the rate and cuts the text to one short line. */
@@ -39,7 +46,7 @@ final class Notices {
         }
         String line = what.substring(0, Math.min(LONGEST, what.length()));
         if (recent.size() < MOST_A_MINUTE && recent.add(line)) {
-            say(line.replaceAll("\\p{Cntrl}", "?"));
+            warn(line.replaceAll("\\p{Cntrl}", "?"));
         }
     }
 

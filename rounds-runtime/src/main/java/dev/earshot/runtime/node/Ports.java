@@ -22,6 +22,11 @@ public interface Ports {
     /** Takes a line for the operator. */
     void notice(String line);
 
+    /** Takes a line about something that has gone wrong. */
+    default void warning(String line) {
+        notice(line);
+    }
+
     /** An instance has this outcome, after so many nanoseconds. A result is durable by now. */
     default void outcome(Reply reply, long nanos) {}
 

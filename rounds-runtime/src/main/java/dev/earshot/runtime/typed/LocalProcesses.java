@@ -7,6 +7,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import dev.earshot.runtime.core.RefusedException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,6 +22,7 @@ final class LocalProcesses implements Extension {
 
     private final Map<String, ActorRef<?>> holders = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<?>> closing = new ConcurrentHashMap<>();
+    private final Map<String, DecisionStreams<?>> streams = new ConcurrentHashMap<>();
 
     /**
      * Takes the process. The future completes when the last holder's journal is closed.
@@ -33,6 +35,16 @@ final class LocalProcesses implements Extension {
             throw process.takenBy(holder.path().toString());
         }
         return closing.getOrDefault(process.name(), CompletableFuture.completedFuture(Done.done()));
+    }
+
+    /** The streams that the last holder has left at its restart, or else the new ones. */
+    @SuppressWarnings("unchecked")
+    <O> DecisionStreams<O> takeStreams(MemberSetup<?> process, DecisionStreams<O> fresh) {
+        return (DecisionStreams<O>) Objects.requireNonNullElse(streams.remove(process.name()), fresh);
+    }
+
+    void leaveStreams(MemberSetup<?> process, DecisionStreams<?> open) {
+        streams.put(process.name(), open);
     }
 
     void release(MemberSetup<?> process, CompletableFuture<?> closed) {

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.typed;
 
 import akka.NotUsed;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.MailboxSelector;
@@ -20,6 +21,7 @@ import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongFunction;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     /** A message to a member, from its own actor system: commands and replies have no serializer. */
-    public interface Command<I, O> {}
+    public interface Command<I, O> extends NoSerializationVerificationNeeded {}
 
     /**
      * Gives the process its input for an instance, unless it has one. It is safe to propose again.
@@ -70,6 +72,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     private Class<?> values = Integer.class;
     private @Nullable RoundPolicy policy;
     private @Nullable LongFunction<? extends I> joining;
+    private boolean sharesProposals;
     private @Nullable Supplier<? extends Disk> disk;
     private @Nullable Probe<P> probe;
 
@@ -105,6 +108,18 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         return this;
     }
 
+    /**
+     * Sends each proposal to the other members at once. A member that has no input for the instance joins with it. So
+     * consensus decides a lone proposal, and one of several rivals. Set this at every member, in place of
+     * {@link #joining}. It does not suit algorithms in which each process needs its own input, such as atomic commit.
+     *
+     * @since 0.6.0
+     */
+    public MemberBehavior<I, O, P> sharingProposals() {
+        sharesProposals = true;
+        return this;
+    }
+
     /** Overrides {@code earshot.member.journal}. Each start of the actor takes a disk, and closes it at its end. */
     public MemberBehavior<I, O, P> disk(Supplier<? extends Disk> journal) {
         disk = Objects.requireNonNull(journal, "disk");
@@ -125,6 +140,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      * @param n the size of the group, whatever the size of the cluster
      * @param process from 0 to n - 1
      * @throws IllegalArgumentException if the name or a number is out of range
+     * @throws dev.earshot.specs.ProtocolException if inputs, messages or results cannot be written as bytes
      */
     public Behavior<Command<I, O>> create(String group, int n, int process) {
         if (!group.matches("[a-z][a-z0-9-]{0,62}")) {
@@ -135,7 +151,9 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException(
                     "there is no process " + process + " in a group of " + n + "; they are numbered from 0 to n - 1");
         }
-        MemberSetup<P> setup = new MemberSetup<>(group, n, process, protocol, values, policy, joining, disk, probe);
+        MemberSetup<P> setup =
+                new MemberSetup<>(group, n, process, protocol, values, policy, joining, sharesProposals, disk, probe);
+        setup.checkTypes(disk != null);
         return Behaviors.setup(context -> new RunningMember<>(context, setup).behavior());
     }
 
@@ -147,13 +165,35 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
 
     /**
      * The decisions of a member: first those that it retains, then each new one. They are not ordered by instance, and
-     * instances in which it took no part are missing. The stream fails when the member stops or restarts.
+     * instances in which it took no part are missing. The stream fails when the member stops or restarts, after
+     * it has delivered its backlog. If the member forgets a decision before the stream is run again, that run fails with
+     * a {@link DecisionGapException}. {@link #decisionsFrom} goes on across restarts.
      *
      * <p>While the stream is {@code stream-buffer} decisions behind, the member rejects proposals. It still joins the
      * instances of others, so a stream that falls behind by a further {@code stream-buffer + 3 * most-instances} fails
      * with a {@link BufferOverflowException}.
      */
     public static <I, O> Source<Decision<O>, NotUsed> decisions(ActorRef<Command<I, O>> member) {
-        return DecisionStreams.source(member);
+        return Subscription.source(member, OptionalLong.empty());
+    }
+
+    /**
+     * Every decision of a member in the instances from this one on, or a failure that names the gap. The stream goes on
+     * when a supervisor restarts the member, and may then repeat decisions. They are not ordered by instance. A member
+     * decides only instances that it has heard of. With {@link #sharingProposals}, the others tell it of those that it
+     * has missed since they started. Otherwise propose in such an instance, and it learns the result.
+     *
+     * <p>The stream delivers its backlog before it fails. It fails when the member stops, with a
+     * {@link DecisionGapException} if the member has lost such an instance, and on overflow like {@link #decisions}.
+     * The member rejects proposals while the stream is behind by {@code stream-buffer}, or by half of {@code results}.
+     *
+     * @param first the lowest instance that the reader has not processed; 1 at first
+     * @since 0.6.0
+     */
+    public static <I, O> Source<Decision<O>, NotUsed> decisionsFrom(ActorRef<Command<I, O>> member, long first) {
+        if (first < 1) {
+            throw new IllegalArgumentException("there is no instance " + first + "; they are numbered from 1");
+        }
+        return Subscription.source(member, OptionalLong.of(first));
     }
 }

@@ -21,8 +21,8 @@ final class MemberMailbox extends AnsweringMailbox {
             propose.replyTo().tell(StatusReply.error(error));
         } else if (message instanceof MemberBehavior.GetStatus<?, ?> question) {
             question.replyTo().tell(StatusReply.error(error));
-        } else if (message instanceof DecisionStreams.Subscribe<?, ?> stream) {
-            DecisionStreams.fail(stream, error);
+        } else if (message instanceof Subscription<?, ?> stream) {
+            stream.fail(error);
         } else {
             return false;
         }

@@ -1,10 +1,13 @@
 package dev.earshot.runtime.typed;
 
 import com.typesafe.config.Config;
+import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.node.Probe;
@@ -27,12 +30,23 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         Class<?> values,
         @Nullable RoundPolicy policy,
         @Nullable LongFunction<?> joining,
+        boolean sharesInputs,
         @Nullable Supplier<? extends Disk> disk,
         @Nullable Probe<P> probe) {
     private static final int LARGEST = 1 << 24;
 
     String name() {
         return "p" + self + " of the group '" + group + "'";
+    }
+
+    /** Throws a {@code ProtocolException} if inputs, messages, results or stored states cannot be written as bytes. */
+    void checkTypes(boolean hasJournal) {
+        Codec.ofInputs(protocol, values);
+        Codec.ofOutputs(protocol, values);
+        MessageCodec.of(protocol, values);
+        if (hasJournal) {
+            JournalCodecs.of(protocol, values);
+        }
     }
 
     /** No start is vouched for as the first: a supervisor would repeat that, and the process could vote twice. */
@@ -47,7 +61,8 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
                 count(config, "results"),
                 NodeSettings.INTAKE,
                 JournalFile.FILE_BYTES,
-                joining);
+                joining,
+                sharesInputs);
     }
 
     private static RoundPolicy configuredPolicy(Config config) {
@@ -67,7 +82,11 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         if (folder.isBlank() || folder.matches("off|false|no")) {
             throw bad(config, "journal", "it is a folder, or none");
         }
-        return folder.equals("none") ? null : new FileDisk(Path.of(folder, group, "p" + self));
+        if (folder.equals("none")) {
+            return null;
+        }
+        checkTypes(true);
+        return new FileDisk(Path.of(folder, group, "p" + self));
     }
 
     RefusedException takenBy(String holder) {

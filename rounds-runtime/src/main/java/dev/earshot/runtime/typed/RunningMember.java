@@ -21,7 +21,6 @@ import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.node.Ports;
-import dev.earshot.runtime.typed.DecisionStreams.Subscribe;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
@@ -40,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  * that waits for its disk.
  */
 final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
+    /** After a start that never ran, the next one waits, so that a supervisor without a back-off does not spin. */
+    private static final Executor PAUSE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+
     private record Opened(NodeMachine<?> machine, Wire wire) {}
 
     private final ActorContext<Command<I, O>> context;
@@ -76,7 +79,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     /** The latest work on the disk. The actor leaves the disk alone until that is done. */
     private CompletableFuture<?> io;
 
+    private @Nullable Throwable cause;
     private boolean started;
+    private boolean hasRun;
     private boolean released;
     private volatile boolean stopping;
 
@@ -87,7 +92,8 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         this.context = context;
         this.setup = setup;
         this.mostOpen = 3 * settings.mostInstances();
-        this.streams = new DecisionStreams<>(MemberSetup.count(config, "stream-buffer"), mostOpen);
+        var fresh = new DecisionStreams<O>(
+                setup.name(), MemberSetup.count(config, "stream-buffer"), settings.results(), mostOpen);
         this.blocking =
                 system.dispatchers().lookup(DispatcherSelector.fromConfig(config.getString("journal-dispatcher")));
         this.processes = system.registerExtension(LocalProcesses.ID);
@@ -106,6 +112,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
             processes.release(setup, predecessor);
             throw e;
         }
+        this.streams = processes.takeStreams(setup, fresh);
         this.opened = predecessor.thenApplyAsync(any -> open(settings), blocking);
         this.discovery = new Discovery(context, setup, this::arrived);
         this.io = wakeAfter(opened);
@@ -163,8 +170,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         } catch (RuntimeException | Error e) {
             // the machine must not go on, even if the supervisor resumes
             stop();
-            if (e instanceof CompletionException && e.getCause() instanceof RuntimeException cause) {
-                throw cause;
+            cause = e instanceof CompletionException ? e.getCause() : e;
+            if (cause instanceof RuntimeException unwrapped) {
+                throw unwrapped;
             }
             if (e instanceof StackOverflowError || e instanceof LinkageError) {
                 // Akka would terminate the application's system
@@ -179,16 +187,18 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     }
 
     private void accept(Command<I, O> command) {
-        if (command instanceof Subscribe<I, O> stream && stream.taken().getAndSet(true)) {
-            return;
-        }
-        if (unanswered.size() >= mostOpen && !rejectRepeated()) {
+        if (command instanceof Subscription<I, O> stream) {
+            if (!stream.taken().getAndSet(true)) {
+                streams.add(stream);
+                waker.wakeAfterOthers();
+            }
+        } else if (unanswered.size() >= mostOpen && !rejectRepeated()) {
             MemberMailbox.fail(command, busy());
         } else if (command instanceof Propose && streams.isBehind()) {
             MemberMailbox.fail(
                     command,
                     new RejectedExecutionException("a stream of the decisions of " + setup.name()
-                            + " is behind; wait until it has caught up, or raise stream-buffer"));
+                            + " is behind; wait until it has caught up, or raise stream-buffer and results"));
         } else {
             Request request = new Request(command);
             unanswered.add(request);
@@ -225,13 +235,18 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         }
         discovery.maintain(now());
         NodeMachine<?> machine = opened.join().machine();
-        if (!started) {
+        if (started) {
+            hasRun = true;
+            machine.begin();
+            streams.catchUp(machine);
+            waiting.forEach(Request::begin);
+            waiting.clear();
+        } else {
+            // what the journal holds is known to be durable only after this turn
             started = true;
             machine.start();
+            waker.wake();
         }
-        machine.begin();
-        waiting.forEach(Request::begin);
-        waiting.clear();
         long next = machine.finish();
         List<Runnable> leaving = List.copyOf(frames);
         frames.clear();
@@ -254,12 +269,14 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     private Behavior<Command<I, O>> onSignal(Signal signal) {
         if (!released && (signal instanceof PostStop || signal instanceof PreRestart)) {
             released = true;
-            processes.release(setup, closed);
+            RuntimeException reason = cancelled();
+            if (streams.interrupt(reason, signal instanceof PreRestart)) {
+                processes.leaveStreams(setup, streams);
+            }
+            processes.release(setup, hasRun || cause == null ? closed : closed.thenRunAsync(() -> {}, PAUSE));
             var unused = io.whenCompleteAsync((done, failure) -> closeDisk(), blocking);
             waker.close();
-            RuntimeException reason = cancelled();
             unanswered.forEach(request -> MemberMailbox.fail(request.command, reason));
-            streams.failAll(reason);
             if (signal instanceof PreRestart) {
                 discovery.close();
             }
@@ -286,7 +303,10 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     }
 
     private RuntimeException cancelled() {
-        return new CancellationException(setup.name() + " has stopped; ask again when it is back");
+        var cancelled = new CancellationException(setup.name() + " has stopped"
+                + (cause == null ? "; ask again when it is back" : ", because of " + cause));
+        cancelled.initCause(cause);
+        return cancelled;
     }
 
     @Override
@@ -305,15 +325,18 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     }
 
     @Override
-    public void outcome(Reply reply, long nanos) {
-        if (reply.isResult()) {
-            held.add(() -> streams.publish(decision(reply.instance(), reply.value())));
-        }
+    public void warning(String line) {
+        MemberLog.warn(setup.group() + ": " + line);
     }
 
-    @SuppressWarnings("unchecked")
-    private Decision<O> decision(long instance, Object value) {
-        return new Decision<>(0, instance, (O) value);
+    @Override
+    public void outcome(Reply reply, long nanos) {
+        if (reply.isResult()) {
+            streams.stage(reply.instance(), reply.value());
+            held.add(streams::publishNext);
+        } else {
+            streams.endedWithoutResult(reply.instance());
+        }
     }
 
     /** A command until its answer. Equal commands are different requests. */
@@ -327,11 +350,6 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         void begin() {
             if (command instanceof Propose<I, O> propose) {
                 propose(propose);
-            } else if (command instanceof Subscribe<I, O> stream) {
-                List<Decision<O>> retained = opened.join().machine().results().stream()
-                        .map(it -> decision(it.instance(), it.value()))
-                        .toList();
-                whenDurable(() -> streams.add(stream, retained));
             } else if (command instanceof GetStatus<I, O> question) {
                 unanswered.remove(this);
                 answer(question);
@@ -360,7 +378,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
 
         private StatusReply<Decision<O>> translated(Reply reply) {
             return switch (reply.kind()) {
-                case OUTPUT, LEARNED -> StatusReply.success(decision(reply.instance(), reply.value()));
+                case OUTPUT, LEARNED -> StatusReply.success(streams.decision(reply.instance(), reply.value()));
                 case FAILED -> StatusReply.error(ProcessFailure.reported((String) reply.value(), false));
                 case ABSENT -> StatusReply.error(NodeMachine.noResult(reply.instance()));
                 case BUSY -> StatusReply.error(busy());

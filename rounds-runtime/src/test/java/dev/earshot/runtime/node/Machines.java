@@ -43,6 +43,7 @@ final class Machines {
     Runnable afterOutcome = () -> {};
     Runnable afterSync = () -> {};
     int mostInstances = 8;
+    boolean sharesInputs;
 
     @Nullable
     LongFunction<?> joining;
@@ -77,7 +78,8 @@ final class Machines {
                     64,
                     1 << 20,
                     1 << 15,
-                    joining);
+                    joining,
+                    sharesInputs);
             NodeMachine<ToyLastVoting<Integer>> machine =
                     new NodeMachine<>(BLUEPRINT.speaking(version), settings, disks[p], random, ports(p), null);
             machine.start();

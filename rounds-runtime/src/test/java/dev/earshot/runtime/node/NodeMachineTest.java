@@ -26,6 +26,29 @@ class NodeMachineTest {
     }
 
     @Test
+    void a_peer_that_is_silent_or_deaf_gets_a_bounded_number_of_bytes_until_it_is_back() {
+        for (boolean speaks : new boolean[] {false, true}) {
+            Machines three = new Machines();
+            three.start(0, 1, 2);
+            three.lost = mail -> mail.to() == 2 || (mail.from() == 2 && !speaks);
+            three.run(3000);
+            var input = Machines.BLUEPRINT.wire().input(2, 0, LAST_INSTANCE, Integer.MAX_VALUE);
+            for (int burst = 0; burst < 4; burst++) {
+                LongStream.range(0, 300_000).forEach(i -> three.get(0).request(input, reply -> {}));
+                three.run(500);
+            }
+
+            assertThat(three.sent.stream().mapToInt(mail -> mail.frame().length).sum())
+                    .isBetween(16 << 20, 17 << 20);
+            assertThat(three.get(0).status().dropped()).isPositive();
+            three.lost = mail -> false;
+            three.run(2000);
+            three.crash(1);
+            assertThat(three.decide(1, 7)).containsExactly(7, 7);
+        }
+    }
+
+    @Test
     void the_same_seed_gives_the_same_frames() {
         assertThat(framesOfARun()).hasSizeGreaterThan(20).isEqualTo(framesOfARun());
     }

@@ -334,31 +334,45 @@ class MemberBehaviorTest {
     @Test
     void a_stream_that_the_other_members_outrun_fails() {
         var members = three(voting());
-        var ended = MemberBehavior.decisions(members.get(1))
-                .watchTermination((none, end) -> end.toCompletableFuture())
-                .to(Sink.never())
-                .run(kit.system());
+        propose(kit, members.get(1), 1, "a").join();
+        var stream = MemberBehavior.decisions(members.get(1)).runWith(Sink.queue(), kit.system());
+        stream.pull().toCompletableFuture().join();
 
-        for (int i = 1; i < 10_000 && !ended.isDone(); i++) {
+        for (int i = 2; i < 100; i++) {
             propose(kit, members.get(0), i, "a").join();
         }
+        await(
+                kit,
+                () -> status(kit, members.get(1)).highest() == 99
+                        && status(kit, members.get(1)).undecided() == 0);
 
-        fails(ended, BufferOverflowException.class);
+        List<Object> backlog = new ArrayList<>();
+        assertThatThrownBy(() -> IntStream.range(2, 100)
+                        .forEach(i ->
+                                backlog.add(stream.pull().toCompletableFuture().join())))
+                .hasCauseInstanceOf(BufferOverflowException.class)
+                .hasMessageContaining("and lacks instance ");
+        assertThat(backlog).hasSizeGreaterThanOrEqualTo(20);
     }
 
     @Test
-    void coordinated_shutdown_closes_the_journal_before_the_node_leaves() {
-        alone(SupervisorStrategy.restart());
+    void coordinated_shutdown_closes_the_journal_after_entities_and_singletons_have_stopped() {
+        var member = alone(SupervisorStrategy.restart());
+        CompletableFuture<String> late = new CompletableFuture<>();
+        Supplier<CompletionStage<Done>> ask =
+                () -> propose(kit, member, 2, "b").thenApply(late::complete).thenApply(any -> Done.done());
+        CoordinatedShutdown.get(kit.system()).addTask(CoordinatedShutdown.PhaseClusterExiting(), "ask", ask);
         CompletableFuture<Integer> openDisks = new CompletableFuture<>();
         Supplier<CompletionStage<Done>> look = () -> {
             openDisks.complete(disk.open.get());
             return CompletableFuture.completedFuture(Done.done());
         };
-        CoordinatedShutdown.get(kit.system()).addTask(CoordinatedShutdown.PhaseClusterLeave(), "look", look);
+        CoordinatedShutdown.get(kit.system()).addTask(CoordinatedShutdown.PhaseClusterShutdown(), "look", look);
 
         CoordinatedShutdown.get(kit.system()).runAll(CoordinatedShutdown.unknownReason());
 
         assertThat(openDisks.join()).isZero();
+        assertThat(late).isCompletedWithValue("b");
     }
 
     @Test
@@ -369,7 +383,7 @@ class MemberBehaviorTest {
             leaving.complete(Done.done());
             return left;
         };
-        CoordinatedShutdown.get(kit.system()).addTask(CoordinatedShutdown.PhaseClusterLeave(), "hold", hold);
+        CoordinatedShutdown.get(kit.system()).addTask(CoordinatedShutdown.PhaseClusterShutdown(), "hold", hold);
         CoordinatedShutdown.get(kit.system()).runAll(CoordinatedShutdown.unknownReason());
         leaving.join();
 

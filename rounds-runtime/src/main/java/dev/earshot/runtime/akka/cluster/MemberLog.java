@@ -28,7 +28,8 @@ public final class MemberLog {
         LOG.info(line);
     }
 
-    static void warn(String line) {
+    /** Logs what has gone wrong. */
+    public static void warn(String line) {
         LOG.warn(line);
     }
 
