@@ -173,7 +173,7 @@ public final class VerifyMojo extends AbstractMojo {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));
-        Printed printed = Printed.of(text(answer));
+        Printed printed = Printed.of(Launcher.portable(text(answer), directory.toPath()));
         for (String line : printed.passing()) {
             if (Printed.isWarning(line)) {
                 getLog().warn(line);

@@ -61,18 +61,18 @@ final class TraceFiles implements Replays {
         } catch (IOException e) {
             return Optional.of("not possible, since the run cannot be written to " + file + ": " + e);
         }
-        return Optional.of(isOfClass ? commandLine(file) : expression(file));
+        return Optional.of(isOfClass ? commandLine("replay", file.toString(), protocol.type()) : expression(file));
     }
 
-    private String commandLine(Path file) {
-        List<String> words = new ArrayList<>(List.of(Launcher.ofBuild(Path.of("")), "replay", file.toString()));
-        List<String> places = CodeIdentity.places(protocol.type()).stream()
-                .map(Path::toString)
-                .toList();
+    /** A command of Earshot with the class path of the algorithm. */
+    static String commandLine(String command, String subject, Class<?> type) {
+        List<String> words = new ArrayList<>(List.of(Launcher.ofBuild(Path.of("")), command, subject));
+        List<String> places =
+                CodeIdentity.places(type).stream().map(Path::toString).toList();
         if (!places.isEmpty()) {
             words.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         }
-        return ShellWords.line(words);
+        return Launcher.portable(ShellWords.line(words), Path.of(""));
     }
 
     private static String expression(Path file) {

@@ -12,6 +12,8 @@ public final class Launcher {
     private static final String NAME = "earshot";
     private static final Pattern REPLAY = Pattern.compile("((?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^\\s'\"\\\\]++)++) replay ");
 
+    private static final Pattern OWN_JAR = Pattern.compile(":/[^:\\n]*/dev[/.]earshot/earshot-[^:\\s]*\\.jar");
+
     private Launcher() {}
 
     /** The word that starts this Earshot from the working directory, not quoted; empty if no launcher started it. */
@@ -45,6 +47,20 @@ public final class Launcher {
                         .map(Path::toString)
                         .findFirst()
                         .orElse(NAME));
+    }
+
+    /**
+     * Rewrites the commands in a build's output for the root of any checkout, if the folder is in a project with its own
+     * script. Paths in the project become relative, and Earshot's jars, which the script has, leave the class path.
+     */
+    public static String portable(String text, Path folder) {
+        Path root = command().isPresent() ? null : Path.of(ofBuild(folder)).getParent();
+        if (root == null || !Files.isDirectory(root.resolve(".earshot"))) {
+            return text;
+        }
+        return OWN_JAR.matcher(text)
+                .replaceAll("")
+                .replaceAll("(?<![^\\s':])" + Pattern.quote(root.toString().replace("'", "'\\''") + "/"), "./");
     }
 
     /** The lines that end a failure: how to replay its run and, if that is a command, how to open it in the workbench. */

@@ -44,4 +44,18 @@ class LauncherTest {
         assertThat(Files.createFile(file).toFile().setExecutable(true)).isTrue();
         return file;
     }
+
+    @Test
+    void the_commands_of_a_project_name_neither_its_checkout_nor_the_jars_of_earshot() throws Exception {
+        Path root =
+                Files.createDirectories(folder.resolve("it's mine/.earshot")).getParent();
+        Files.createFile(root.resolve("pom.xml"));
+        assertThat(Files.createFile(root.resolve("earshot")).toFile().setExecutable(true))
+                .isTrue();
+        String classes =
+                root + "/a/classes:/m2/dev/earshot/earshot-protocols/1/earshot-protocols-1.jar:/other" + root + "/b";
+
+        assertThat(Launcher.portable(ShellWords.line(List.of(root + "/earshot", classes)), root.resolve("a")))
+                .isEqualTo("'./earshot' " + ShellWords.quoted("./a/classes:/other" + root + "/b"));
+    }
 }

@@ -1,0 +1,141 @@
+package dev.earshot.verifier.junit;
+
+import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.loading.CompiledProtocols;
+import dev.earshot.specs.loading.CompiledProtocols.Found;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
+
+/**
+ * Proves every algorithm of a module, so that one without a test of its own cannot pass unnoticed. Immutable.
+ *
+ * <pre>{@code
+ * @TestFactory
+ * Stream<DynamicTest> every_algorithm_is_proved() {
+ *     return Algorithms.beside(Vote.class)
+ *             .broken(HalfVote.class, Expectation.refuted("agreement"))
+ *             .obligations();
+ * }
+ * }</pre>
+ *
+ * @since 0.6.0
+ */
+@NullMarked
+public final class Algorithms {
+    private final Class<?> anchor;
+    private final List<Found> found;
+    private final Map<String, Callable<Stream<DynamicTest>>> named;
+
+    private Algorithms(Class<?> anchor, List<Found> found, Map<String, Callable<Stream<DynamicTest>>> named) {
+        this.anchor = anchor;
+        this.found = found;
+        this.named = named;
+    }
+
+    /**
+     * The concrete subclasses of {@code RoundProcess}, of any package, in the folder or jar that has this class.
+     *
+     * @throws IllegalArgumentException if there are none
+     */
+    public static Algorithms beside(Class<?> type) {
+        List<Path> places = ClassOrigin.location(type).stream().toList();
+        List<Found> found = CompiledProtocols.in(places, type.getClassLoader(), name -> true).stream()
+                .filter(it -> it.kind() != CompiledProtocols.Kind.ABSTRACT)
+                .toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("there is no algorithm in the folder or jar of " + type.getName()
+                    + "; name one of your algorithms");
+        }
+        return new Algorithms(type, found, Map.of());
+    }
+
+    /** Names an algorithm that is broken on purpose. These claims must fail as expected; its others are not judged. */
+    public Algorithms broken(Class<?> type, Expectation failure, Expectation... more) {
+        List<Expectation> all =
+                Stream.concat(Stream.of(failure), Stream.of(more)).toList();
+        return with(type, () -> {
+            Verification verification = Earshot.verify(type);
+            return all.stream()
+                    .map(it -> DynamicTest.dynamicTest(
+                            type.getSimpleName() + "." + it.claim() + ": " + it,
+                            () -> verification.assertExpected(it)));
+        });
+    }
+
+    /** Leaves out an algorithm that is checked in another way. It is reported as skipped, with the reason. */
+    public Algorithms except(Class<?> type, String reason) {
+        return with(type, () -> skipped(type.getName(), reason));
+    }
+
+    private Algorithms with(Class<?> type, Callable<Stream<DynamicTest>> tests) {
+        if (found.stream().noneMatch(it -> it.name().equals(type.getName()))) {
+            throw new IllegalArgumentException(type.getName() + " is no algorithm beside " + anchor.getName()
+                    + "; test it with Earshot.obligations");
+        }
+        var all = new HashMap<>(named);
+        if (all.put(type.getName(), tests) != null) {
+            throw new IllegalArgumentException(
+                    type.getName() + " is named twice; name it once, with all that must fail");
+        }
+        return new Algorithms(anchor, found, all);
+    }
+
+    /**
+     * The tests of {@link Earshot#obligations} for each algorithm. One that has no claims or cannot be loaded fails. An
+     * anonymous, local or inner class without claims of its own is skipped.
+     */
+    public Stream<DynamicTest> obligations() {
+        return found.stream().flatMap(it -> {
+            try {
+                return named.getOrDefault(it.name(), () -> tests(it)).call();
+            } catch (Exception | AssertionError | LinkageError e) {
+                // the other algorithms are still verified
+                return Stream.of(DynamicTest.dynamicTest(
+                        it.name(), () -> Assertions.fail(it.name() + " is not verified: " + e.getMessage(), e)));
+            }
+        });
+    }
+
+    private Stream<DynamicTest> tests(Found algorithm) throws ClassNotFoundException {
+        String name = algorithm.name();
+        return switch (algorithm.kind()) {
+            case PROTOCOL -> {
+                Class<?> type = Class.forName(name, false, anchor.getClassLoader());
+                yield Earshot.obligations(type).map(test -> withCommand(test, type));
+            }
+            case ABSTRACT, NOT_STATIC -> skipped(name, algorithm.reason());
+            case WITHOUT_CLAIMS, UNLOADABLE ->
+                throw new AssertionError(algorithm.reason() + "; mend that, or name it in Algorithms.except");
+        };
+    }
+
+    /** A failure gets a command that needs no file of this build. */
+    private DynamicTest withCommand(DynamicTest test, Class<?> type) {
+        return DynamicTest.dynamicTest(
+                test.getDisplayName(), test.getTestSourceUri().orElse(null), () -> {
+                    try {
+                        test.getExecutable().execute();
+                    } catch (AssertionError e) {
+                        var failure = new AssertionError(
+                                e.getMessage() + "\n  again:   "
+                                        + TraceFiles.commandLine("verify", type.getName(), type),
+                                e.getCause());
+                        failure.setStackTrace(e.getStackTrace());
+                        throw failure;
+                    }
+                });
+    }
+
+    private static Stream<DynamicTest> skipped(String name, String reason) {
+        return Stream.of(DynamicTest.dynamicTest(
+                name, () -> Assumptions.assumeTrue(false, name + " is not verified: " + reason)));
+    }
+}
