@@ -5,29 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.runtime.core.Cause;
+import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.Conformance;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.regex.MatchResult;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,12 +46,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The application of {@code new --akka}. */
 class AkkaProjectTest {
-    private static final Pattern DECIDED = Pattern.compile("decided (\\d+) in instance (\\d+)\n");
+    private static final Pattern ADDRESS = Pattern.compile("(http://\\S+/seats/)12\n");
 
     @TempDir
     Path folder;
 
     private final Map<Integer, Process> nodes = new HashMap<>();
+    private final Map<Integer, String> holders = new TreeMap<>();
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final int[] starts = new int[3];
     private List<Integer> ports = List.of();
 
     @BeforeEach
@@ -75,7 +86,7 @@ class AkkaProjectTest {
         compile();
 
         assertThat(folder.resolve("cluster")).isExecutable().content().contains("org.example.ClusterNode");
-        assertThat(folder.resolve("pom.xml")).content().contains("earshot-rounds-runtime");
+        assertThat(folder.resolve("pom.xml")).content().contains("earshot-akka");
     }
 
     @Tag("heavy")
@@ -90,10 +101,12 @@ class AkkaProjectTest {
         }
         awaitDecisions(0, 1, 2);
 
-        kill(0);
-        awaitDecisions(1, 2);
-        start(0);
-        awaitDecisions(0, 1, 2);
+        for (int p = 0; p < 3; p++) {
+            kill(p);
+            awaitDecisions((p + 1) % 3, (p + 2) % 3);
+            start(p);
+            awaitDecisions(0, 1, 2);
+        }
 
         nodes.get(2)
                 .outputWriter()
@@ -119,23 +132,39 @@ class AkkaProjectTest {
     }
 
     private <P extends RoundProcess<?, ?>> void replay(Protocol<P> protocol) {
-        Map<Integer, Recorder<P>> runs = new TreeMap<>();
-        for (int p = 0; p < 3; p++) {
-            new RecordedNode<>(protocol)
-                    .read(
-                            text("p" + p + ".out"),
-                            Pid.of(p),
-                            instance -> runs.computeIfAbsent(
-                                    (int) instance,
-                                    i -> new Recorder<>(protocol, List.of(10 * i, 10 * i + 1, 10 * i + 2))));
-        }
+        Map<Long, List<Object>> inputs = new HashMap<>();
+        read(protocol, seat -> new RunObserver<P>() {
+            @Override
+            public void closed(Pid p, int round, PidSet heardOf, Cause cause, P process) {}
+
+            @Override
+            public void resumed(Pid p, int round, P process) {
+                if (round == 0) {
+                    inputs.computeIfAbsent(seat, any -> Arrays.asList("absent", "absent", "absent"))
+                            .set(
+                                    p.index(),
+                                    protocol.fields()
+                                            .values(process)[
+                                            protocol.fields().names().indexOf("x")]);
+                }
+            }
+        });
+        Map<Long, Recorder<P>> runs = new TreeMap<>();
+        read(protocol, seat -> runs.computeIfAbsent(seat, any -> new Recorder<>(protocol, inputs.get(seat))));
         assertThat(runs).hasSizeGreaterThanOrEqualTo(18);
-        runs.forEach((instance, run) -> Conformance.check(protocol, run.record(), "instance " + instance));
-        assertThat(Stream.of(0, 1, 2).flatMap(this::decisions))
-                .allSatisfy(told -> assertThat(runs.get(instance(told)).record().processes().stream()
-                                .flatMap(it -> it.output().stream())
-                                .map(it -> it.value().toString()))
-                        .containsOnly(told.group(1)));
+        runs.forEach((seat, run) -> {
+            Conformance.check(protocol, run.record(), "seat " + seat);
+            assertThat(run.record().processes().stream()
+                            .flatMap(it -> it.output().stream())
+                            .map(it -> it.value().toString()))
+                    .containsOnly(holders.get(seat.intValue()));
+        });
+    }
+
+    private <P extends RoundProcess<?, ?>> void read(Protocol<P> protocol, LongFunction<RunObserver<P>> observers) {
+        for (int p = 0; p < 3; p++) {
+            new RecordedNode<>(protocol).read(text("p" + p + ".out"), Pid.of(p), observers);
+        }
     }
 
     private void compile() {
@@ -148,11 +177,15 @@ class AkkaProjectTest {
                         "-d",
                         folder.resolve("classes").toString(),
                         sources.resolve("ClusterNode.java").toString(),
+                        sources.resolve("Seats.java").toString(),
+                        folder.resolve("src/test/java/org/example/SeatsTest.java")
+                                .toString(),
                         sources.resolve("MyLastVoting.java").toString())))
                 .isEmpty();
     }
 
     private void start(int p) throws IOException {
+        starts[p]++;
         nodes.put(
                 p,
                 new ProcessBuilder(
@@ -163,13 +196,13 @@ class AkkaProjectTest {
                                 "-Dport0=" + ports.get(0),
                                 "-Dport1=" + ports.get(1),
                                 "-Dport2=" + ports.get(2),
+                                "-Dhttp" + p + "=0",
+                                "-Dclaim-timeout=4m",
                                 "-Dlogback.configurationFile=src/main/resources/logback.xml",
                                 "-Dakka.remote.artery.advanced.test-mode=on",
                                 "-Dakka.cluster.split-brain-resolver.stable-after=10s",
-                                // on a slow machine, the resolver must not down all, nor the first seed form a second
-                                // cluster
+                                // on a slow machine, the resolver must not down all
                                 "-Dakka.cluster.split-brain-resolver.down-all-when-unstable=off",
-                                "-Dakka.cluster.seed-node-timeout=" + (p == 0 && nodes.containsKey(p) ? "20s" : "3s"),
                                 "-cp",
                                 String.join(
                                         File.pathSeparator,
@@ -190,25 +223,46 @@ class AkkaProjectTest {
         nodes.get(p).destroyForcibly().onExit().join();
     }
 
-    private Stream<MatchResult> decisions(int p) {
-        return DECIDED.matcher(text("p" + p + ".out")).results();
+    private List<String> addresses(int p) {
+        return ADDRESS.matcher(text("p" + p + ".out"))
+                .results()
+                .map(it -> it.group(1))
+                .toList();
     }
 
-    private static int instance(MatchResult decision) {
-        return Integer.parseInt(decision.group(2));
+    private CompletableFuture<String> claim(int p, int seat, String name) {
+        var request = HttpRequest.newBuilder(URI.create(addresses(p).get(starts[p] - 1) + seat))
+                .PUT(HttpRequest.BodyPublishers.ofString(name));
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .thenApply(
+                        it -> it.statusCode() + " " + it.body().strip().replace("seat " + seat + " belongs to ", ""));
     }
 
-    /** Waits until each of these has three decisions above all that are known now. */
+    /** At each of these nodes a lone claim wins, one of their rival claims wins, and no seat changes its holder. */
     private void awaitDecisions(int... processes) throws InterruptedException {
-        int highest = Stream.of(0, 1, 2)
-                .flatMap(this::decisions)
-                .mapToInt(AkkaProjectTest::instance)
-                .max()
-                .orElse(0);
         for (int p : processes) {
-            await(
-                    "p" + p + " decides above " + highest,
-                    () -> decisions(p).filter(it -> instance(it) > highest).count() >= 3);
+            await("p" + p + " listens", () -> addresses(p).size() == starts[p]);
+        }
+        for (int p : processes) {
+            int seat = holders.size() + 1;
+            assertThat(claim(p, seat, "lone" + p).join())
+                    .as(() -> text("p" + p + ".err"))
+                    .isEqualTo("200 lone" + p);
+            holders.put(seat, "lone" + p);
+        }
+        int wanted = holders.size() + 1;
+        var rivals = Arrays.stream(processes)
+                .mapToObj(p -> claim(p, wanted, "rival" + p))
+                .toList();
+        var winners = rivals.stream()
+                .map(CompletableFuture::join)
+                .filter(it -> it.startsWith("200 "))
+                .toList();
+        assertThat(winners).hasSize(1);
+        holders.put(wanted, winners.get(0).substring("200 ".length()));
+        for (int p : processes) {
+            holders.forEach(
+                    (seat, holder) -> assertThat(claim(p, seat, "late").join()).isEqualTo("409 " + holder));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
+import dev.earshot.specs.loading.CompiledProtocols;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -48,6 +49,12 @@ class NewProjectTest {
     @Test
     void every_algorithm_of_the_catalogue_is_copied_with_its_claims_and_compiles() throws Exception {
         try (URLClassLoader copies = compiled(Catalog.names())) {
+            assertThat(CompiledProtocols.in(List.of(folder.resolve("classes")), copies, name -> true))
+                    .as("what the generated tests find")
+                    .filteredOn(it -> it.kind() != CompiledProtocols.Kind.ABSTRACT)
+                    .hasSizeGreaterThanOrEqualTo(Catalog.names().size())
+                    .filteredOn(it -> it.kind() != CompiledProtocols.Kind.PROTOCOL)
+                    .isEmpty();
             for (Entry entry : Catalog.entries()) {
                 Protocol<?> copy = Protocol.of(copies.loadClass("org.example.My" + entry.name()), entry.defaults(4));
                 Protocol<?> original = Protocol.of(entry.type(), entry.defaults(4));
@@ -153,7 +160,7 @@ class NewProjectTest {
             --name=PAXOS          | --name is 'PAXOS', like Paxos of the catalogue, so a command without --classpath would verify that and not yours; choose another, such as MyPaxos
             --name=Mailbox        | --name is 'Mailbox', but the algorithm or its test uses Mailbox for something else; choose another, such as MyMailbox
             --name=Collect        | --name is 'Collect', but the algorithm or its test uses Collect for something else; choose another, such as MyCollect
-            --name=Earshot        | --name is 'Earshot', but the algorithm or its test uses Earshot for something else; choose another, such as MyEarshot
+            --name=Algorithms     | --name is 'Algorithms', but the algorithm or its test uses Algorithms for something else; choose another, such as MyAlgorithms
             --package=org.new     | --package is 'org.new', but new is a keyword of Java; choose another word, such as new_
             --package=java.votes  | --package is 'java.votes', but only the JDK may have classes under java; choose another, such as org.example
             --add                 | --from is for a new project, and --add or --upgrade writes no algorithm; leave out one of them
@@ -181,7 +188,7 @@ class NewProjectTest {
 
         Path repository = folder.resolve(".earshot/repository");
         assertThat(files(repository))
-                .hasSize(2 * (2 + 7 * 3))
+                .hasSize(2 * (3 + 7 * 3))
                 .noneMatch(file -> file.toString().contains("javadoc"))
                 .allSatisfy(file -> assertThat(file)
                         .hasSameBinaryContentAs(FixtureRepository.shared().resolve(repository.relativize(file))));
@@ -222,6 +229,17 @@ class NewProjectTest {
                 """.formatted(VERSION));
         assertThat(pom).content(StandardCharsets.ISO_8859_1).isEqualTo(mine);
         assertThat(files(folder)).isEqualTo(before);
+    }
+
+    @Test
+    void an_older_project_is_told_how_to_prove_every_algorithm_and_to_suit_its_neighbours() throws IOException {
+        Files.copy(Path.of("src/test/resources/releases/0.5.0/project-akka-pom.xml"), folder.resolve("pom.xml"));
+
+        assertThat(Ran.in(folder, "new", "--upgrade", ".").out())
+                .contains(
+                        "Algorithms.beside(MyVote.class).obligations();",
+                        "earshot-akka with <type>pom</type>",
+                        "move <argLine>");
     }
 
     @Test

@@ -40,7 +40,7 @@ final class RecordedNode<P extends RoundProcess<?, ?>> implements Probe<P> {
 
     private record Closed(int round, PidSet heardOf, Cause cause) implements Event {}
 
-    private record Output(int round, int value) implements Event {}
+    private record Output(int round, String value) implements Event {}
 
     private final Protocol<P> protocol;
     private final Codec<Object[]> states;
@@ -48,7 +48,7 @@ final class RecordedNode<P extends RoundProcess<?, ?>> implements Probe<P> {
 
     RecordedNode(Protocol<P> protocol) {
         this.protocol = protocol;
-        this.states = Codec.ofStates(protocol, Integer.class);
+        this.states = Codec.ofStates(protocol, String.class);
     }
 
     public static void main(String[] args) throws ReflectiveOperationException {
@@ -100,7 +100,7 @@ final class RecordedNode<P extends RoundProcess<?, ?>> implements Probe<P> {
 
             @Override
             public void output(Pid p, int round, Object value) {
-                add(instance, new Output(round, (Integer) value), "none");
+                add(instance, new Output(round, (String) value), "none");
             }
         };
     }

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** What {@code --akka} adds to a project: a node of a cluster, its configuration, and a script that starts three. */
+/** What {@code --akka} adds to a project: a cluster node that books seats, its test, its configuration, and a script that starts three. */
 @NullMarked
 final class AkkaApplication {
     /** The tutorial's algorithm would not survive the crash of one node in three. */
     static final String ALGORITHM = "LastVoting";
 
-    private static final String NODE = "ClusterNode";
+    private static final List<String> CLASSES = List.of("ClusterNode", "Seats", "SeatsTest");
     private static final int N = 3;
 
     private AkkaApplication() {}
@@ -32,7 +32,10 @@ final class AkkaApplication {
                             .collect(Collectors.joining(", ")));
         }
         String name = starter.names().className();
-        if (new JavaSource(node(starter.names().packageName(), "$")).words().contains(name)) {
+        if (CLASSES.stream()
+                .anyMatch(it -> new JavaSource(source(it, starter.names().packageName(), "$"))
+                        .words()
+                        .contains(name))) {
             throw new InputException("--name is '" + name
                     + "', which the application uses for something else; choose another, such as My" + name);
         }
@@ -44,13 +47,17 @@ final class AkkaApplication {
                 && entry.defaults(N).isEmpty();
     }
 
-    private static String node(String packageName, String protocol) {
-        return Templates.filled("akka/" + NODE + ".java", Map.of("package", packageName, "protocol", protocol));
+    private static String source(String name, String packageName, String protocol) {
+        return Templates.filled("akka/" + name + ".java", Map.of("package", packageName, "protocol", protocol));
     }
 
     /** Adds its files to those of the project. */
     static void addTo(Map<String, String> files, JavaNames names) {
-        files.put(names.file("main", NODE), node(names.packageName(), names.className()));
+        for (String name : CLASSES) {
+            files.put(
+                    names.file(name.endsWith("Test") ? "test" : "main", name),
+                    source(name, names.packageName(), names.className()));
+        }
         for (String resource : List.of("application.conf", "logback.xml")) {
             files.put("src/main/resources/" + resource, Templates.text("akka/" + resource));
         }

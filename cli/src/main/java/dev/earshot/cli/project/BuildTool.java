@@ -81,8 +81,8 @@ enum BuildTool {
                 Map.of(
                         "catalogue",
                         withCatalogue ? catalogue : "",
-                        "akka",
-                        withAkka ? Templates.text("akka/dependencies.xml") : ""));
+                        "library",
+                        Templates.text(withAkka ? "akka/dependencies.xml" : "maven/specs.xml")));
     }
 
     /** The build files of a new project, its workflow and what git ignores. */

@@ -169,7 +169,7 @@ public final class NewCommand implements Command {
                             tool == BuildTool.MAVEN ? "<properties> in pom.xml" : tool.versionFile, tool.versionLine()))
                     .append(advice(buildFile, tool.dependencies(false, false)));
         }
-        return text.toString();
+        return text + UpgradeAdvice.of(project.root());
     }
 
     private static String advice(String place, String lines) {

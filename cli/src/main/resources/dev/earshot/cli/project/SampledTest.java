@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Sampler;
+import dev.earshot.verifier.junit.Algorithms;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /**
  * The claims are sampled, not proved. The original has no proof:
@@ -26,5 +30,10 @@ class @protocol@Test {
         assertNotEquals(0, protocol.spec().claims().size() + sample.terminations().size(), "claims");
         sample.held().forEach((claim, states) -> assertNotEquals(0L, states, "states that test " + claim));
         assertEquals(List.of(), sample.unreached(), "reachable claims that no run reached");
+    }
+
+    @TestFactory
+    Stream<DynamicTest> every_other_algorithm_is_proved() {
+        return Algorithms.beside(@protocol@.class).except(@protocol@.class, "it is sampled").obligations();
     }
 }

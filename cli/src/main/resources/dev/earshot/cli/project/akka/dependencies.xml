@@ -1,7 +1,8 @@
-<!-- brings Akka Typed, Cluster and Streams -->
+<!-- brings earshot-specs, the runtime, and Akka Typed, Cluster and Streams -->
 <dependency>
   <groupId>dev.earshot</groupId>
-  <artifactId>earshot-rounds-runtime</artifactId>
+  <artifactId>earshot-akka</artifactId>
+  <type>pom</type>
 </dependency>
 <dependency>
   <groupId>ch.qos.logback</groupId>

@@ -4,9 +4,9 @@
     <encoder><pattern>%-5level %msg%n</pattern></encoder>
   </appender>
   <logger name="akka.actor.typed.ActorSystem" level="INFO"/>
+  <logger name="akka.cluster.Cluster" level="INFO"/>
   <logger name="dev.earshot" level="INFO"/>
-  <!-- these report each refused connection while a node starts, and each stream that ends while it stops -->
+  <!-- it reports each refused connection while a node starts -->
   <logger name="akka.stream.Materializer" level="ERROR"/>
-  <logger name="akka.stream.scaladsl.RestartWithBackoffSource" level="ERROR"/>
   <root level="WARN"><appender-ref ref="ERR"/></root>
 </configuration>

@@ -12,12 +12,8 @@
 </dependencyManagement>
 
 <dependencies>
-  <dependency>
-    <groupId>dev.earshot</groupId>
-    <artifactId>earshot-specs</artifactId>
-  </dependency>
+  @library@
   @catalogue@
-  @akka@
   <dependency>
     <groupId>dev.earshot</groupId>
     <artifactId>earshot-verifier</artifactId>

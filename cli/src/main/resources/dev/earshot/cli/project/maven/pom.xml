@@ -9,6 +9,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <earshot.version>@version@</earshot.version>
+    <!-- For tests: Z3 is native code, and proofs take less CPU without the optimising compiler. JaCoCo adds to this. -->
+    <argLine>--enable-native-access=ALL-UNNAMED @compiler@</argLine>
   </properties>
 
   @repositories@
@@ -31,10 +33,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
-        <configuration>
-          <!-- Z3 is native code, and proofs take less CPU without the optimising compiler -->
-          <argLine>--enable-native-access=ALL-UNNAMED @compiler@</argLine>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

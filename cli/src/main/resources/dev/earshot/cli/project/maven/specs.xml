@@ -1,0 +1,4 @@
+<dependency>
+  <groupId>dev.earshot</groupId>
+  <artifactId>earshot-specs</artifactId>
+</dependency>
