@@ -27,6 +27,7 @@ public enum Textual {
     }
 
     /** Whether the value has the mark of a {@link #sample}. */
+    @SuppressWarnings("JavaInstantGetSecondsGetNano") // the mark is in the fraction alone
     public static boolean isSample(Object value) {
         return (value instanceof UUID id && id.getMostSignificantBits() == MARK)
                 || (value instanceof Instant time && time.getNano() == MARK);
