@@ -272,25 +272,28 @@ class VerifyTest {
         }
     }
 
-@Tag("medium")
-@Test
-void lemmas_are_saved_on_request_and_a_cached_summary_outlives_no_change() throws IOException {
-String agreement = "Consensus.agreement()";
-String early = "g -> g.round() > 0 || g.none(p -> p.decided)";
-Path file = folder.resolve("earshot-lemmas/mine.Hasty.lemmas");
+    @Tag("medium")
+    @Test
+    void lemmas_are_saved_on_request_and_a_cached_summary_outlives_no_change() throws IOException {
+        String agreement = "Consensus.agreement()";
+        String early = "g -> g.round() > 0 || g.none(p -> p.decided)";
+        Path file = folder.resolve("earshot-lemmas/mine.Hasty.lemmas");
 
-Ran first = hasty(agreement, early);
-Ran unchanged = hasty(agreement, early);
+        Ran first = hasty(agreement, early);
+        Ran unchanged = hasty(agreement, early);
 
-assertThat(file).doesNotExist();
-assertThat(unchanged.out()).containsPattern(" obligations, [0.]+ m?s, ").endsWith(" effort=0\n");
-assertThat(timeless(unchanged.out())).startsWith(timeless(first.out()).replaceFirst("(?s)cached=.*", ""));
-assertThat(hasty(agreement, early, "--no-infer").exit()).isEqualTo(2);
-assertThat(hasty(agreement, early, "--save-lemmas").exit()).isZero();
-assertThat(file).content().startsWith("earshot-lemmas 1\n").contains("\nalways ");
-assertThat(hasty(agreement, early).out()).doesNotContain("lemma file");
-Files.writeString(file, Files.readString(file) + "always (");
-assertThat(hasty(agreement, early).out()).contains("the line ends too early");
-assertThat(hasty(agreement, early.replace("> 0", "> 1")).exit()).isEqualTo(1);
-assertThat(hasty(agreement, early, "--save-lemmas", "--quick").err()).isEqualTo("error: --save-lemmas saves what is inferred for all claims; give it without --quick, --no-infer and --claim\n"); }
+        assertThat(file).doesNotExist();
+        assertThat(unchanged.out()).containsPattern(" obligations, [0.]+ m?s, ").endsWith(" effort=0\n");
+        assertThat(timeless(unchanged.out())).startsWith(timeless(first.out()).replaceFirst("(?s)cached=.*", ""));
+        assertThat(hasty(agreement, early, "--no-infer").exit()).isEqualTo(2);
+        assertThat(hasty(agreement, early, "--save-lemmas").exit()).isZero();
+        assertThat(file).content().startsWith("earshot-lemmas 1\n").contains("\nalways ");
+        assertThat(hasty(agreement, early).out()).doesNotContain("lemma file");
+        Files.writeString(file, Files.readString(file) + "always (");
+        assertThat(hasty(agreement, early).out()).contains("the line ends too early");
+        assertThat(hasty(agreement, early.replace("> 0", "> 1")).exit()).isEqualTo(1);
+        assertThat(hasty(agreement, early, "--save-lemmas", "--quick").err())
+                .isEqualTo(
+                        "error: --save-lemmas saves what is inferred for all claims; give it without --quick, --no-infer and --claim\n");
+    }
 }
