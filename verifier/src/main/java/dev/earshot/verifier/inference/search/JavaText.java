@@ -171,7 +171,7 @@ final class JavaText {
         Text text = text(term);
         String opposite =
                 text.java().replaceFirst(" != null$", " == null").replaceFirst("isPresent\\(\\)$", "isEmpty()");
-        return parts.of(term).isPresent() && !opposite.equals(text.java())
+        return parts.of(term).isPresent() && !opposite.equals(text.java()) && !parts.mimicsOptional(text.java())
                 ? new Text(opposite, text.level())
                 : atom("!" + text.at(Level.ATOM));
     }

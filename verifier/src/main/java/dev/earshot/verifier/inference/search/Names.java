@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Names a clause by all that it says, as in "if p.ready, more than n/2 have ts > phase". */
@@ -38,9 +39,40 @@ final class Names {
             Map.entry("\\|\\|", "or"),
             Map.entry("!(?!=)", "not "));
 
+    /** The words of the notation, each with the Java that would read as that word if a field had its name. */
+    private static final Map<String, Pattern> WORDS = Map.of(
+            "n", Pattern.compile("\\.n\\b"),
+            "phase", Pattern.compile("\\.phase\\b"),
+            "alive", Pattern.compile("\\.alive\\b"),
+            "position", Pattern.compile("\\.position\\b"),
+            "faults", Pattern.compile("!g\\.alive\\("),
+            "p", Pattern.compile("\\bp\\.id\\("),
+            "q", Pattern.compile("\\bq\\.id\\("),
+            "r", Pattern.compile("\\br\\.id\\("));
+
+    private static final Pattern STRING = Pattern.compile("\"([^\"]*)\"");
+
     private Names() {}
 
+    /** The name is the clause's Java where the shorter notation could be read as another claim. */
     static String of(Term clause, StateParts parts) {
+        return JavaText.of(clause, parts, List.of())
+                .filter(java -> isAmbiguous(java, parts))
+                .orElseGet(() -> shortened(clause, parts));
+    }
+
+    private static boolean isAmbiguous(String java, StateParts parts) {
+        return parts.mimicsOptional(java)
+                || WORDS.entrySet().stream()
+                        .anyMatch(word -> parts.isVisible(word.getKey())
+                                && word.getValue().matcher(java).find())
+                || STRING.matcher(java)
+                        .results()
+                        .map(it -> it.group(1))
+                        .anyMatch(it -> !it.matches("\\w+") || it.equals("null") || parts.isVisible(it));
+    }
+
+    private static String shortened(Term clause, StateParts parts) {
         List<Term> cases = new ArrayList<>(clause.operands(Operator.OR));
         List<Var> scope = new ArrayList<>();
         if (cases.get(cases.size() - 1) instanceof Bind all
@@ -69,7 +101,9 @@ final class Names {
 
     private static String premise(Term premise, StateParts parts, List<Var> scope) {
         String text = text(premise, parts, scope);
-        return premise.operands(Operator.OR).size() > 1 ? "(" + text + ")" : text;
+        return premise instanceof Apply apply && (apply.is(Operator.OR) || apply.is(Operator.ITE))
+                ? "(" + text + ")"
+                : text;
     }
 
     /** Solves a threshold for its count: {@code n < 2 * count + f} gives "more than (n - f)/2". */
@@ -80,6 +114,11 @@ final class Names {
         IntFunction<Term> lacking = k -> Rewriting.rewrite(
                 Terms.sub(order.argument(0), order.argument(1)), it -> it.equals(count) ? Terms.integer(k) : it);
         if (!(Terms.sub(lacking.apply(0), lacking.apply(1)) instanceof Literal factor && factor.value() > 0)) {
+            return Optional.empty();
+        }
+        Term rest = Terms.add(Terms.sub(order.argument(0), order.argument(1)), Terms.mul(factor, count));
+        if (Rewriting.contains(rest, count::equals)) {
+            // not linear in the count
             return Optional.empty();
         }
         String bound = text(lacking.apply(0), parts, scope).replaceAll("(?<![.\\w])p\\.", "");
@@ -110,6 +149,7 @@ final class Names {
 
     private static String conclusion(Term conclusion, StateParts parts, List<Var> scope) {
         return quantified(conclusion)
+                .filter(bind -> bind.is(Binder.COUNT) || bind.equals(conclusion))
                 .flatMap(bind -> {
                     List<Var> inner = Stream.concat(scope.stream(), bind.variables().stream())
                             .toList();

@@ -23,6 +23,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ public final class StateParts {
     private final Class<?> type;
     private final Map<Function, Part> parts = new LinkedHashMap<>();
     private final Map<Term, Class<?>> cases = new HashMap<>();
+    private final Set<String> components = new HashSet<>();
 
     /** The initial value of a field is a part only if the specification speaks of it. */
     StateParts(Protocol<?> protocol, RoundSystem system) {
@@ -141,6 +143,12 @@ public final class StateParts {
         return Terms.and(guards);
     }
 
+    /** Whether the Java may read a component of a record that is named like a method of {@code Optional}. */
+    boolean mimicsOptional(String java) {
+        return components.stream()
+                .anyMatch(it -> it.matches("isPresent|isEmpty|get(AsInt|AsLong)?") && java.contains("." + it + "()"));
+    }
+
     /** Whether a claim can read the field of the process that has this name. */
     boolean isVisible(String name) {
         for (Class<?> c = type; c != null; c = c.getSuperclass()) {
@@ -206,6 +214,7 @@ public final class StateParts {
         for (int i = 0; i < product.components().size(); i++) {
             Layout component = product.components().get(i);
             if (whole.isRecord()) {
+                components.add(whole.getRecordComponents()[i].getName());
                 walk(component, path + "." + whole.getRecordComponents()[i].getName() + "()", place);
             } else if (whole == OptionalInt.class || whole == OptionalLong.class) {
                 if (component instanceof Layout.Maybe maybe) {
