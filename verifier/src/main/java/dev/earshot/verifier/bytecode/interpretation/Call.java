@@ -212,6 +212,10 @@ public record Call(
             throw refusal(Describe.kind(box) + " is narrowed by a cast that is not checked; leave the cast out");
         }
         Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
+        if (box.datum() instanceof Datum.Atom atom && atom.term().sort() != sort) {
+            throw refusal(Describe.kind(box) + " is unboxed as " + primitive
+                    + " by a cast that is not checked; leave the cast out");
+        }
         return Val.of(term(box, sort), primitive);
     }
 
