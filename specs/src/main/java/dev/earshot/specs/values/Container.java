@@ -24,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -65,8 +66,9 @@ public record Container(
             if (type.getName().startsWith("java.util.Collections$Unmodifiable")) {
                 return Origin.WRAPPER;
             }
-            // a set from a map may compare by identity
+            // a set from a map may compare by identity, and a view that is a queue has no form with its order
             return type.getEnclosingClass() == null
+                            || Queue.class.isAssignableFrom(type)
                             || type.getNestHost() == IdentityHashMap.class
                             || type.getSimpleName().equals("SetFromMap")
                     ? Origin.UNKNOWN

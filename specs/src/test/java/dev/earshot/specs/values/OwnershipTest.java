@@ -14,6 +14,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.ValueType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -55,6 +56,7 @@ class OwnershipTest {
     /** What a process does in its first update, and in the later ones. */
     enum Script {
         GATHER(p -> p.seen.addAll(List.of(64, 32, 16, 0)), p -> p.tally.count()),
+        LIFO(p -> p.other = Collections.asLifoQueue(new ArrayDeque<>()), p -> {}),
         ALIAS(p -> p.other = p.log, p -> p.seen.add(1)),
         ALIAS_CHANGED(p -> p.other = p.log, p -> p.log.add(1)),
         ROWS(p -> Arrays.fill(p.rows, new int[1]), p -> p.rows[0][0]++),
@@ -284,6 +286,7 @@ class OwnershipTest {
         refused(
                 Script.CONSTRUCTOR,
                 "field doubling of @ holds a record that cannot be copied, since the constructor of Doubling changes the all that it is given; move that code into a static method");
+        assertThatThrownBy(() -> run(Script.LIFO)).hasMessageContainingAll("field other of", "AsLIFOQueue");
         assertThatThrownBy(() -> run(Script.UNKNOWN))
                 .hasMessageStartingWith(
                         "field votes of " + OWNER + ": a value of java.util.WeakHashMap could be shared");
