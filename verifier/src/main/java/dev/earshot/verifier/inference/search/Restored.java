@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -19,7 +20,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Names the formulas of a lemma file as a search would. So no name or Java in a report comes from the file. */
+/**
+ * Names the formulas of a lemma file as a search would. So no name or Java in a report comes from the file.
+ *
+ * @hidden
+ */
+@Internal
 public final class Restored {
     /** What holds after a good round, which is counted from 0. */
     public record Step(String termination, int link, Term formula) {}

@@ -1,11 +1,17 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Workers;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Follows a search on its thread, and has no influence on it. */
+/**
+ * Follows a search on its thread, and has no influence on it.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface SearchListener extends Workers.Told {
     /**
