@@ -59,7 +59,7 @@ public final class LogClock {
         long latest = range(now, true).latest();
         long behind = latest - Math.max(time, applied);
         boolean isOwn = time == clocks.own(now) && behind <= WallClock.TOLERANCE;
-        return isOwn || behind < 0 || behind > MOST_DOUBT ? 0 : behind;
+        return isOwn || behind < 0 ? 0 : behind;
     }
 
     private boolean hasMajority() {
@@ -99,7 +99,8 @@ public final class LogClock {
             anchoredAt = now;
         }
         hasProposed = true;
-        doubt = doubt(time, now);
+        long behind = doubt(time, now);
+        doubt = behind > MOST_DOUBT ? 0 : behind;
         return time;
     }
 

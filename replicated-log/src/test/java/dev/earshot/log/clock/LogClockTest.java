@@ -120,6 +120,23 @@ class LogClockTest {
     }
 
     @Test
+    void after_a_suspend_of_any_length_with_a_member_down_no_batch_gets_the_old_time() {
+        errors.remove("p2");
+        for (long suspend : new long[] {HOUR, 48 * HOUR}) {
+            start(date);
+            assertThat(errorAfter(5000)).isZero();
+
+            date += suspend;
+            for (int step = 0; step < 30 && !clock.isKnown(); step++) {
+                pass(100);
+            }
+
+            assertThat(clock.isKnown()).isTrue();
+            assertThat(errorAfter(0)).isZero();
+        }
+    }
+
+    @Test
     void among_members_that_tell_no_time_the_own_clock_counts() {
         start(date - HOUR);
 
