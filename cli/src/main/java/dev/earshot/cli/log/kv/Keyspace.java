@@ -145,7 +145,6 @@ final class Keyspace {
     }
 
     private @Nullable Entry insert(Entry entry) {
-
         if (entry.value().length > SMALL) {
             large.put(entry.key(), entry.value().length);
         }

@@ -46,7 +46,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** A run that adds less to the store needs no allowance, since the connections are limited. */
     private static final int SMALL_GROWTH = 1 << 12;
 
-    /** A client that is so slow to send or read passes its turn on. */
+    /** A client that sends or reads for so long passes its turn on. */
     private static final int TURN_SECONDS = 5;
 
     private static final int RETRY_MILLIS = 10;
@@ -90,6 +90,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private List<Reply> parked = List.of();
 
     private int secondsInTurn;
+    private boolean hasRepliedSinceTick;
     private long queued;
     private long queuedWords;
     private long unsent;
@@ -137,9 +138,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         account();
     }
 
-    /** A second has passed. */
+    /** A second has passed. It does not count if the connection has only waited for the log. */
     void tick() {
-        secondsInTurn = turn.isHeld() && !inFlight ? secondsInTurn + 1 : 0;
+        boolean counts = !inFlight || hasRepliedSinceTick;
+        hasRepliedSinceTick = false;
+        secondsInTurn = turn.isHeld() ? secondsInTurn + (counts ? 1 : 0) : 0;
         if (secondsInTurn >= TURN_SECONDS) {
             secondsInTurn = 0;
             turn.release();
@@ -151,6 +154,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         List<Reply> replies = parked;
         parked = List.of();
         if (replies.isEmpty()) {
+            // the request that asked for the turn may have been answered without it
+            if (unfinished() <= share) {
+                passTurn();
+            }
             proceed();
         } else {
             completed(running, replies, null, First.ORDINARY);
@@ -476,6 +483,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void write(ByteBuf out, boolean last) {
         int size = out.capacity();
         unsent += size;
+        hasRepliedSinceTick = true;
         channel.writeAndFlush(out).addListener(written -> {
             boolean waited = unsent >= UNSENT_BYTES;
             unsent -= size;
