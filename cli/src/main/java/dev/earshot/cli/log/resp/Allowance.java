@@ -10,10 +10,18 @@ final class Allowance {
     static final int BYTES =
             (int) Math.max(4 << 20, Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64));
 
+    /** So many allowances fit into half of the memory for the log's answers, which is a tenth of the heap. */
+    private static final long HEADROOM = Math.max(1, Runtime.getRuntime().maxMemory() / 20 / BYTES);
+
     private record Waiting(int bytes, Runnable then, Runnable otherwise) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private int free = BYTES;
+
+    /** What to take for an answer whose values have this size now. A write in flight may make one as long as the longest. */
+    static int forAnswer(int bytes, int longest) {
+        return bytes == 0 ? 0 : (int) Math.max(bytes, longest / HEADROOM);
+    }
 
     /** Takes the bytes and says so, or else takes them later and then calls back. */
     synchronized boolean take(int bytes, Runnable later, Runnable otherwise) {

@@ -344,7 +344,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             hasAwaitedUpgrade = true;
             return;
         }
-        reserved = lists ? Allowance.BYTES / 2 : isCommand ? service.store().answerBytes(run) : 0;
+        reserved = lists ? Allowance.BYTES / 2 : isCommand ? answerBytes(run) : 0;
         reserved = Math.min(Allowance.BYTES, reserved + (added < SMALL_GROWTH ? 0 : added));
         if (reserved == 0
                 || answers.take(
@@ -353,6 +353,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
                         () -> channel.eventLoop().execute(this::givenUp))) {
             ask(run, isCommand);
         }
+    }
+
+    private int answerBytes(List<Operation> run) {
+        return Allowance.forAnswer(
+                service.store().answerBytes(run), service.store().usage().longest());
     }
 
     private void givenUp() {

@@ -23,6 +23,15 @@ class AllowanceTest {
     }
 
     @Test
+    void the_log_can_keep_the_answers_in_flight_if_their_small_value_becomes_the_longest() {
+        int longest = 1 << 20;
+        long inFlight = Allowance.BYTES / Allowance.forAnswer(1, longest);
+
+        assertThat(inFlight * longest).isLessThanOrEqualTo(Runtime.getRuntime().maxMemory() / 10);
+        assertThat(Allowance.forAnswer(0, longest)).isZero();
+    }
+
+    @Test
     void those_that_are_given_up_take_no_bytes() {
         Allowance allowance = new Allowance();
         List<String> told = new ArrayList<>();
