@@ -30,6 +30,7 @@ class TurnsTest {
     private final List<Connection> connections = new ArrayList<>();
 
     @AfterEach
+    @SuppressWarnings("FutureReturnValueIgnored")
     void close() throws IOException {
         served.close();
         thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
@@ -75,7 +76,7 @@ class TurnsTest {
         assertThat(served.connect(0).ask("SET " + key + " " + value + " EX 3600"))
                 .containsExactly("+OK");
         Turns.Turn rival = turns.new Turn(() -> {});
-        StringBuffer seconds = new StringBuffer();
+        StringBuilder seconds = new StringBuilder();
         InstantSource secondPerRead = () -> {
             thread.execute(() -> {
                 connections.forEach(Connection::tick);
@@ -91,6 +92,8 @@ class TurnsTest {
                     .containsOnly("$400000 " + value);
         }
 
-        assertThat(seconds.toString()).hasSizeGreaterThan(10).doesNotContain("------");
+        assertThat(thread.submit(seconds::toString).get())
+                .hasSizeGreaterThan(10)
+                .doesNotContain("------");
     }
 }
