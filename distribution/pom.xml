@@ -20,6 +20,10 @@
   <dependencies>
     <!-- is built after all else that the archive holds -->
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId></dependency>
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-akka</artifactId><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>compile</scope></dependency>
   </dependencies>
 
