@@ -70,6 +70,8 @@ measure() {
   cp -R guard/. classes
   after=$(watched)
   kill "$watcher"
+  # else its CPU time is counted in the next row
+  wait "$watcher" || :
   watcher=
   awk "BEGIN { print \"a guard edited, under watch\t$side\t\" ($after - $before) }" >>figures
 }
