@@ -18,10 +18,14 @@ javac -encoding UTF-8 -g -cp specs/target/classes -d "$work/classes" "$drafts"/*
 TIMEFORMAT='%U %S'
 seconds=unlimited
 
-# Verifies the class $2 with the launcher $1, keeps the report, and prints the CPU time.
+# Verifies the class $2 with the launcher $1, and keeps the report.
+verified() (
+  ulimit -t "$seconds"
+  "$1" verify "$2" --classpath "$work/classes" --no-cache >"$work/$2.txt" 2>"$work/$2.err" || :
+)
+
 timed() {
-  { time (ulimit -t "$seconds" && "$1" verify "$2" --classpath "$work/classes" --no-cache || :) >"$work/$2.txt" 2>"$work/$2.err"; } 2>&1 \
-    | awk '{ print $1 + $2 }'
+  { time verified "$@" 2>/dev/null; } 2>&1 | awk '{ print $1 + $2 }'
 }
 
 unit=$(for _ in 1 2 3; do timed "$other" tutorial.LeaderVote; done | sort -n | sed -n 2p)
