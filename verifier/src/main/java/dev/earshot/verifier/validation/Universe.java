@@ -1,5 +1,8 @@
 package dev.earshot.verifier.validation;
 
+import dev.earshot.verifier.formula.structure.Evaluator;
+import java.util.Objects;
+import dev.earshot.verifier.transition.Tense;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
@@ -29,18 +32,18 @@ final class Universe implements JavaValues.Filling {
     private final Drawing drawing;
     private final Optional<Structure> given;
     private final int n;
-    private final int width;
+    private final CaseSettings common;
     private final int values;
     private final Map<Sort.Values, List<Object>> elements = new HashMap<>();
 
     /** @param given has the sizes of the sorts that are not drawn */
-    Universe(World world, Drawing drawing, Optional<Structure> given, int width) {
+    Universe(World world, Drawing drawing, Optional<Structure> given, CaseSettings common) {
         this.world = world;
         this.random = world.random;
         this.drawing = drawing;
         this.given = given;
         this.n = world.n;
-        this.width = width;
+        this.common = common;
         this.values = 1 + random.nextInt(4);
     }
 
@@ -61,7 +64,7 @@ final class Universe implements JavaValues.Filling {
 
     @Override
     public int width() {
-        return width;
+        return common.width();
     }
 
     @Override
@@ -187,6 +190,71 @@ final class Universe implements JavaValues.Filling {
             }
         });
         return object;
+    }
+
+    /** Makes the invariants about null hold of drawn fields: where one does not, the references are set. */
+    void repair(@Nullable Object[] fields) {
+        if (!holdInvariants(fields)) {
+            setReferences(fields);
+        }
+    }
+
+    /** A record whose constructor does not accept that stays as it is, if the invariants allow it. */
+    private void setReferences(@Nullable Object[] fields) {
+        JavaValues.Rejected rejected = null;
+        for (int i = 0; i < fields.length; i++) {
+            try {
+                fields[i] = withoutNull(common.system().variables().get(i).layout(), fields[i]);
+            } catch (JavaValues.Rejected e) {
+                rejected = e;
+            }
+        }
+        if (rejected != null && !holdInvariants(fields)) {
+            throw rejected;
+        }
+    }
+
+    /** The object with a random value for each null, also inside options and records. */
+    private @Nullable Object withoutNull(Layout layout, @Nullable Object object) {
+        if (layout instanceof Layout.Maybe maybe) {
+            return maybe.optional()
+                    ? ((Optional<?>) Objects.requireNonNull(object))
+                            .map(content -> withoutNull(maybe.content(), content))
+                    : withoutNull(maybe.content(), object == null ? sample(maybe.content()) : object);
+        }
+        if (layout instanceof Layout.Product product) {
+            List<@Nullable Object> parts = new ArrayList<>();
+            for (int i = 0; i < product.components().size(); i++) {
+                parts.add(withoutNull(product.components().get(i), Image.component(object, i)));
+            }
+            return admitted(product, JavaValues.record(product.type(), parts));
+        }
+        if (layout instanceof Layout.Choice choice) {
+            for (Layout.Case each : choice.cases()) {
+                if (each.type().isInstance(object)) {
+                    return withoutNull(each.layout(), object);
+                }
+            }
+        }
+        return object;
+    }
+
+    /** Whether the invariants, each of which speaks of one process, hold of a process with these fields. */
+    private boolean holdInvariants(@Nullable Object[] fields) {
+        for (int fact = 0; fact < common.system().presence().size(); fact++) {
+            Structure.Builder alone = Structure.of(1);
+            for (int i : common.constrained().get(fact)) {
+                Layout layout = common.system().variables().get(i).layout();
+                if (!(layout instanceof Layout.Members)) {
+                    JavaValues.write(layout, fields[i], 0, Tense.NOW, this, alone);
+                }
+            }
+            if (!Evaluator.holds(
+                    common.system().presence().get(fact).at().get(0).formula(), alone.build())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     void size(Function function, Structure.Builder builder) {

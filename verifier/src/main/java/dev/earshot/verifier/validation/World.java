@@ -89,7 +89,7 @@ final class World {
         this.isLookedAt = false;
         this.drawing = new Drawing(common.aims(), random);
         this.n = step.schedule().n();
-        this.universe = new Universe(this, drawing, this.given, common.width());
+        this.universe = new Universe(this, drawing, this.given, common);
         this.index = system.places().place(Math.max(0, step.round()));
         this.phase = system.places().phase(Math.max(0, step.round()));
         this.parameters.putAll(step.schedule().parameters());
@@ -196,7 +196,7 @@ final class World {
         this.index = index;
         this.drawing = new Drawing(common.aims(), random);
         this.n = given.map(Structure::n).orElseGet(() -> drawing.n(large, large && common.hasCollections()));
-        this.universe = new Universe(this, drawing, this.given, common.width());
+        this.universe = new Universe(this, drawing, this.given, common);
         this.phase = index < system.places().opening()
                 ? 0
                 : given(Vocabulary.PHASE)
@@ -219,7 +219,7 @@ final class World {
         }
         coordinate();
         if (given.isEmpty()) {
-            states.values().stream().flatMap(Arrays::stream).forEach(new NullRepair(common, universe)::repair);
+            states.values().stream().flatMap(Arrays::stream).forEach(universe::repair);
         }
     }
 
