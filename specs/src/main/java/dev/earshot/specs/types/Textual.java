@@ -40,10 +40,19 @@ public enum Textual {
      */
     public Object parse(String text) {
         try {
-            return this == IDENTIFIER ? UUID.fromString(text) : Instant.parse(text);
+            return this == IDENTIFIER ? identifier(text) : Instant.parse(text);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is no " + sample(0).getClass().getSimpleName() + " such as " + sample(0), e);
         }
+    }
+
+    /** The JDK pads or cuts a group that has the wrong length. */
+    private static UUID identifier(String text) {
+        UUID id = UUID.fromString(text);
+        if (!id.toString().equalsIgnoreCase(text)) {
+            throw new IllegalArgumentException("its groups must have 8, 4, 4, 4 and 12 digits");
+        }
+        return id;
     }
 }
