@@ -46,6 +46,9 @@ final class DecisionStreams<O> {
 
     private long firstMissed = Long.MAX_VALUE;
 
+    /** Whether the member has started without its journal, and the readers have not been told what that has lost. */
+    private boolean amnesic;
+
     /** The limit leaves room for the results of the proposals that were accepted before the buffer was full. */
     DecisionStreams(String member, int buffer, int results, int mostOpen) {
         this.member = member;
@@ -60,10 +63,18 @@ final class DecisionStreams<O> {
         waiting.add(stream);
     }
 
+    void startedWithoutJournal() {
+        amnesic = true;
+    }
+
     /** Settles unpublished instances, and starts new streams. All results of the machine must be durable. */
     void catchUp(NodeMachine<?> machine) {
-        if (!waiting.isEmpty() || !unpublished.isEmpty()) {
+        if (amnesic || !waiting.isEmpty() || !unpublished.isEmpty()) {
             machine.history(0).ifPresent(history -> {
+                if (amnesic) {
+                    amnesic = false;
+                    readers.removeIf(reader -> failIfLost(reader.stream(), history));
+                }
                 settle(history);
                 waiting.forEach(stream -> start(stream, machine.results(), history));
                 waiting.clear();
@@ -94,15 +105,20 @@ final class DecisionStreams<O> {
         var retained =
                 results.stream().filter(it -> stream.wants(it.instance())).toList();
         retained.forEach(it -> stream.offer(decision(it.instance(), it.value())));
-        InstanceSet lost = history.lostFrom(stream.first().orElse(firstMissed));
+        if (!failIfLost(stream, history)) {
+            readers.add(new Reader<>(stream, retained.size()));
+        }
         if (stream.first().isEmpty() && interrupted > 0 && --interrupted == 0) {
             firstMissed = Long.MAX_VALUE;
         }
-        if (lost.runs() == 0) {
-            readers.add(new Reader<>(stream, retained.size()));
-        } else {
+    }
+
+    private boolean failIfLost(Subscription<?, O> stream, History history) {
+        InstanceSet lost = history.lostFrom(stream.first().orElse(firstMissed));
+        if (lost.runs() > 0) {
             stream.fail(new DecisionGapException(member, lost.first(0), lost.highest()));
         }
+        return lost.runs() > 0;
     }
 
     @SuppressWarnings("unchecked")

@@ -244,6 +244,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         } else {
             // what the journal holds is known to be durable only after this turn
             started = true;
+            if (machine.isNew()) {
+                streams.startedWithoutJournal();
+            }
             machine.start();
             waker.wake();
         }

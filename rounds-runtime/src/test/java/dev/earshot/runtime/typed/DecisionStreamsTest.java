@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,29 @@ class DecisionStreamsTest {
 
         expect(stream, 2, 30);
         assertThatThrownBy(stream.pull().toCompletableFuture()::join).hasStackTraceContaining("has stopped");
+    }
+
+    @Test
+    void a_stream_names_the_instances_from_which_a_restart_without_the_journal_bars_its_member() {
+        var own = new AtomicReference<DoubtfulDisk>();
+        var sharing = Members.voting().sharingProposals().disk(MemoryDisk::new);
+        var proposer = kit.spawn(sharing.create("three", 3, 0));
+        kit.spawn(sharing.create("three", 3, 1));
+        sharing.disk(() -> own.updateAndGet(old -> new DoubtfulDisk()));
+        var forgetful = kit.spawn(Behaviors.supervise(sharing.create("three", 3, 2))
+                .onFailure(SupervisorStrategy.restart().withLoggingEnabled(false)));
+        var stream = MemberBehavior.decisionsFrom(forgetful, 1).runWith(Sink.queue(), kit.system());
+        Members.propose(kit, proposer, 1, "tea").join();
+        expect(stream, 1, 1);
+
+        own.get().failsNext = true;
+        Members.propose(kit, proposer, 2, "tea").join();
+
+        assertThatThrownBy(stream.pull().toCompletableFuture()::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        DecisionGapException.class,
+                        gap -> assertThat(gap.first()).isOne());
     }
 
     @Test
