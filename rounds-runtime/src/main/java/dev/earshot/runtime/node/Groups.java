@@ -14,6 +14,7 @@ import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
@@ -56,6 +57,9 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final IntFunction<Journal<P>> journals;
     private final FrameOutbox outbox;
     private final SharedInputs shared;
+    private final SharedInputs.Orphans orphans;
+    private final SharedInputs.Quotas quotas;
+    private final Wire wire;
     private final Probe<P> probe;
     private final LongFunction<?> joining;
     private final long seed;
@@ -104,6 +108,9 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.outbox = outbox;
         this.shared = new SharedInputs(
                 PidSet.all(context.n()).without(context.self()), share(count, settings.results()) + FEWEST, outbox);
+        this.orphans = new SharedInputs.Orphans(context.n(), now);
+        this.quotas = new SharedInputs.Quotas(context.n(), settings.mostInstances() / 2);
+        this.wire = blueprint.wire;
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
         this.joining = inputs == null
@@ -184,8 +191,12 @@ final class Groups<P extends RoundProcess<?, ?>> {
     void recover(int group, Recovered kept) {
         kept.used().forEachRange(heard::add);
         recovered = Math.max(recovered, kept.live().size());
-        machine(group).recover(kept, instance -> open(new Name(group, instance), null), now);
+        machine(group).recover(kept, instance -> open(new Name(group, instance), null, settings.self()), now);
         bar(machine(group));
+        if (settings.sharesInputs()) {
+            kept.live().keySet().forEach(instance -> orphans.add(new Name(group, instance)));
+            kept.results().forEach((instance, result) -> shareResult(new Name(group, instance), result));
+        }
     }
 
     /** Admits the member to all instances but these, and starts the waiting proposals. */
@@ -203,13 +214,19 @@ final class Groups<P extends RoundProcess<?, ?>> {
     void suspect(PidSet silent) {
         if (!silent.equals(suspected)) {
             suspected = silent;
+            orphans.suspect(silent, now);
             active.forEach(machine -> machine.suspect(silent, now));
         }
     }
 
     /** @param asker gets the reply; may be null */
     void propose(int group, long instance, Object input, Consumer<Reply> asker) {
+        propose(group, instance, input, asker, settings.self());
+    }
+
+    private void propose(int group, long instance, Object input, Consumer<Reply> asker, int origin) {
         Name name = new Name(group, instance);
+        orphans.remove(name);
         Undecided it = undecided.get(name);
         if (it != null) {
             it.ask(asker);
@@ -220,8 +237,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
             return;
         }
         boolean over = isAdmitted() && machine(group).hasUsed(instance);
-        if (!over && hasRoom(name)) {
-            it = open(name, input);
+        if (!over && (hasRoomFor(origin, instance) || hasRoom(name))) {
+            it = open(name, input, origin);
             invariants.proposalOpens(undecided.size(), 2L * settings.mostInstances());
             it.ask(asker);
             if (isAdmitted()) {
@@ -242,8 +259,15 @@ final class Groups<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private boolean hasRoomFor(int origin, long instance) {
+        return settings.sharesInputs()
+                && origin != settings.self()
+                && quotas.admits(origin, instance)
+                && undecided.size() < 2L * settings.mostInstances();
+    }
+
     /**
-     * A member that is full must not stay so for ever. Old instances that others have left give way to later proposals.
+     * A member that is full must not stay so for ever. Old instances that others have left or lack give way to later proposals.
      * And an instance below all of its own gets a place of the reserve: members that are full of different instances
      * then meet in the lowest. If the reserve is full too, the highest instance gives way to a later try.
      */
@@ -258,7 +282,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
             lastCleared = now;
             for (Undecided it : undecided.values()) {
                 MemberMachine<P> machine = machines.get(it.name.group());
-                if (now - it.since > HOPE && machine.isDeserted(it.name.instance())) {
+                if (now - it.since > HOPE
+                        && (machine.isDeserted(it.name.instance()) || orphans.isHopeless(it.name, now))) {
                     machine.abandon(it.name.instance());
                 }
             }
@@ -284,8 +309,9 @@ final class Groups<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private Undecided open(Name name, Object input) {
-        Undecided it = new Undecided(name, input);
+    private Undecided open(Name name, Object input, int origin) {
+        Undecided it = new Undecided(name, input, origin);
+        quotas.opened(origin, name.instance());
         undecided.put(name, it);
         lowest = null;
         return it;
@@ -306,6 +332,23 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private void share(Undecided it, Object input) {
         if (settings.sharesInputs()) {
             shared.offer(it.name, input, !it.askers.isEmpty(), now);
+        }
+    }
+
+    /** A journal has no inputs, so a result is offered in their place. If outputs agree, no input can change it. */
+    private void shareResult(Name name, Object result) {
+        if (settings.sharesInputs() && context.tells() && isInput(name, result)) {
+            shared.offer(name, result, false, now);
+            shared.ended(name, result);
+        }
+    }
+
+    private boolean isInput(Name name, Object value) {
+        try {
+            wire.input(settings.self(), name.group(), name.instance(), value);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
         }
     }
 
@@ -336,6 +379,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
             for (int i = 0; i < batch.size(); i++) {
                 heard.add(batch.instance(i), batch.instance(i));
                 shared.taken(from, messages.group(), batch.instance(i));
+                orphans.heard(from, messages.group(), batch.instance(i));
             }
             machine(messages.group()).receive(from, batch, now);
         }
@@ -346,12 +390,12 @@ final class Groups<P extends RoundProcess<?, ?>> {
         if (input.process() == from) {
             shared.taken(from, input.group(), input.instance());
         } else if (input.process() == settings.self()) {
-            propose(input.group(), input.instance(), input.value(), null);
+            propose(input.group(), input.instance(), input.value(), null, from);
             if (settings.sharesInputs()
                     && isAdmitted()
                     && machine(input.group()).hasUsed(input.instance())
                     && !undecided.containsKey(new Name(input.group(), input.instance()))) {
-                outbox.add(from, input);
+                shared.acknowledge(from, input, this::results);
             }
         }
     }
@@ -449,13 +493,15 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final class Undecided implements Instance<P> {
         final Name name;
         final Object input;
+        final int origin;
         final long since = now;
         /** Why the member has ended it; otherwise null. */
         String failure;
 
         final List<Consumer<Reply>> askers = new ArrayList<>(1);
 
-        Undecided(Name name, Object input) {
+        Undecided(Name name, Object input, int origin) {
+            this.origin = origin;
             this.name = name;
             this.input = input;
         }
@@ -468,9 +514,14 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
         private void reply(Reply.Kind kind, int number, Object value) {
             invariants.hasOutcome(name.instance(), undecided.remove(name, this));
+            quotas.closed(origin);
             lowest = null;
             Reply reply = new Reply(name.group(), name.instance(), kind, number, value);
             shared.ended(name, reply.isResult() ? value : null);
+            orphans.remove(name);
+            if (reply.isResult() && input == null) {
+                shareResult(name, value);
+            }
             if (reply.isResult()) {
                 invariants.resultLeaves(name.instance());
             }

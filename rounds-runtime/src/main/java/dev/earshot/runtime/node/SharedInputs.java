@@ -1,12 +1,17 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +29,7 @@ final class SharedInputs {
     private final PidSet peers;
     private final int mostDecided;
     private final FrameOutbox outbox;
+    private final long[] acknowledged;
 
     /** The offer that was sent longest ago comes first. */
     private final Map<Groups.Name, Offer> offers = new LinkedHashMap<>();
@@ -35,6 +41,7 @@ final class SharedInputs {
         this.peers = peers;
         this.mostDecided = mostDecided;
         this.outbox = outbox;
+        this.acknowledged = new long[peers.bound()];
     }
 
     /** Keeps the first input of an instance. It is sent at once, or else with the repetitions. */
@@ -52,6 +59,23 @@ final class SharedInputs {
                         to.index(),
                         new Frame.Input(
                                 to.index(), offer.name().group(), offer.name().instance(), offer.input()));
+            }
+        }
+    }
+
+    /**
+     * Returns a needless offer. A peer that has restarted makes one for each result that it retains, so after many it
+     * is told all instances that have a durable result here.
+     */
+    void acknowledge(int peer, Frame.Input input, Supplier<List<Decision<Object>>> results) {
+        outbox.add(peer, input);
+        if (++acknowledged[peer] % MOST_REPEATS == 0) {
+            long[] done = results.get().stream()
+                    .filter(it -> it.group() == input.group())
+                    .mapToLong(Decision::instance)
+                    .toArray();
+            if (done.length > 0) {
+                outbox.add(peer, new Frame.Messages(input.group(), Batch.done(done)));
             }
         }
     }
@@ -92,17 +116,97 @@ final class SharedInputs {
         decided.remove(name);
     }
 
-    /** Offers that only suspects lack are passed over, so that they delay no other. */
+    /** Offers that only suspects lack are passed over, so that they delay no other. The lowest undecided go first. */
     void repeat(PidSet suspected, long now) {
         var due = offers.values().stream()
                 .takeWhile(it -> now - it.sent() >= REPEAT_NANOS)
                 .filter(it -> !it.lacking().and(suspected).equals(it.lacking()))
+                .sorted(Comparator.comparingLong(it ->
+                        decided.contains(it.name()) ? Long.MAX_VALUE : it.name().instance()))
                 .limit(MOST_REPEATS)
                 .toList();
         for (Offer offer : due) {
             offers.remove(offer.name());
             offers.put(offer.name(), new Offer(offer.name(), offer.input(), offer.lacking(), now));
             send(offer, suspected);
+        }
+    }
+
+    /**
+     * The places that a full member keeps for the shared inputs of each peer. Otherwise its own clients could take every
+     * place that comes free. Half of a quota is for instances that were overtaken, so that new ones do not keep them out.
+     */
+    static final class Quotas {
+        private final int quota;
+        private final int[] undecided;
+        private final long[] highest;
+
+        Quotas(int n, int places) {
+            this.quota = Math.max(1, places / Math.max(1, n - 1));
+            this.undecided = new int[n];
+            this.highest = new long[n];
+        }
+
+        boolean admits(int origin, long instance) {
+            return (instance < highest[origin] ? 1 : 2) * undecided[origin] < quota;
+        }
+
+        void opened(int origin, long instance) {
+            undecided[origin]++;
+            highest[origin] = Math.max(highest[origin], instance);
+        }
+
+        void closed(int origin) {
+            undecided[origin]--;
+        }
+    }
+
+    /**
+     * The resumed instances of a member that shares inputs. A journal has no input to offer, so an instance that a majority
+     * lacks stays undecided until somebody proposes in it again.
+     */
+    static final class Orphans {
+        private static final long PATIENCE_NANOS = 10_000_000_000L;
+
+        private final int n;
+
+        /** The peers that have sent a message in each. */
+        private final Map<Groups.Name, PidSet> joined = new HashMap<>();
+
+        private boolean cutOff;
+        private long connectedSince;
+
+        Orphans(int n, long now) {
+            this.n = n;
+            this.connectedSince = now;
+        }
+
+        void add(Groups.Name name) {
+            joined.put(name, PidSet.empty());
+        }
+
+        /** The instance has an input or an outcome. */
+        void remove(Groups.Name name) {
+            if (!joined.isEmpty()) {
+                joined.remove(name);
+            }
+        }
+
+        void heard(int from, int group, long instance) {
+            if (!joined.isEmpty()) {
+                joined.computeIfPresent(new Groups.Name(group, instance), (name, peers) -> peers.with(Pid.of(from)));
+            }
+        }
+
+        void suspect(PidSet silent, long now) {
+            connectedSince = cutOff ? now : connectedSince;
+            cutOff = 2 * silent.size() >= n;
+        }
+
+        /** Whether no majority has shown that it has the instance, though one has long been in reach. */
+        boolean isHopeless(Groups.Name name, long now) {
+            PidSet peers = joined.get(name);
+            return peers != null && 2 * (peers.size() + 1) <= n && !cutOff && now - connectedSince > PATIENCE_NANOS;
         }
     }
 }

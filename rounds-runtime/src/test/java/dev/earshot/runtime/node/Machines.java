@@ -43,6 +43,7 @@ final class Machines {
     Runnable afterOutcome = () -> {};
     Runnable afterSync = () -> {};
     int mostInstances = 8;
+    int results = 64;
     boolean sharesInputs;
 
     @Nullable
@@ -75,7 +76,7 @@ final class Machines {
                     false,
                     RoundPolicy.timeout(Duration.ofMillis(100)),
                     mostInstances,
-                    64,
+                    results,
                     1 << 20,
                     1 << 15,
                     joining,

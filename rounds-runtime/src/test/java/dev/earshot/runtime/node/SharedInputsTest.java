@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Reply;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +87,116 @@ class SharedInputsTest {
         assertThat(group.get(0).history(0).orElseThrow().lostFrom(1).first(0)).isOne();
         assertThat(group.get(0).results()).hasSize(64).isEqualTo(group.get(1).results());
         assertThat(offersOfTheNextSecond()).isZero();
+    }
+
+    @Test
+    void a_member_that_was_away_learns_from_peers_that_have_restarted() {
+        group.crash(0);
+        group.run(3000);
+        // the restarts come before, at and after the decisions
+        for (int i = 1; i <= 20; i++) {
+            group.propose(1, 0, i, i);
+            group.run(22 - i);
+            group.start(1, 2);
+            group.run(5000);
+        }
+        group.start(0);
+        group.run(10_000);
+
+        assertThat(group.get(0).results()).hasSize(20).isEqualTo(group.get(1).results());
+        assertThat(offersOfTheNextSecond()).isZero();
+    }
+
+    private void decide2000WithRoomForAll(int... up) {
+        group.results = 4096;
+        group.mostInstances = 2048;
+        group.start(0, 1, 2);
+        group.crash(0, 1, 2);
+        group.start(up);
+        group.run(3000);
+        for (int i = 1; i <= 2000; i++) {
+            group.propose(1, 0, i, i);
+        }
+        group.run(5000);
+    }
+
+    @Test
+    void a_restart_offers_only_a_few_results_to_peers_that_have_all() {
+        decide2000WithRoomForAll(0, 1, 2);
+        // the next sync stores that they have ended
+        group.decide(2001, 7);
+        group.start(1);
+
+        assertThat(offersOfTheNextSecond()).isEqualTo(4 * 256);
+        assertThat(offersOfTheNextSecond()).isZero();
+    }
+
+    @Test
+    void a_lost_offer_does_not_wait_until_a_peer_has_caught_up() {
+        decide2000WithRoomForAll(1, 2);
+        group.crash(2);
+        group.lost = mail -> true;
+        var replies = group.propose(1, 0, 2001, 7);
+        group.run(1);
+        group.lost = mail -> false;
+        group.start(0);
+        group.run(1500);
+
+        assertThat(replies).extracting(Reply::value).containsExactly(7);
+    }
+
+    private void fillP1AndRestartIt() {
+        for (int i = 1; i <= group.mostInstances; i++) {
+            group.propose(1, 0, i, i);
+        }
+        group.run(2);
+        group.lost = mail -> true;
+        group.start(1);
+    }
+
+    @Test
+    void proposals_whose_inputs_a_crash_has_lost_give_way_to_new_ones() {
+        group.lost = mail -> true;
+        fillP1AndRestartIt();
+        group.lost = mail -> false;
+        group.run(30_000);
+        group.propose(1, 0, 100, 7);
+        group.run(1000);
+        var replies = group.propose(1, 0, 100, 7);
+        group.run(1000);
+
+        assertThat(replies).extracting(Reply::value).containsExactly(7);
+    }
+
+    @Test
+    void resumed_instances_that_the_others_have_do_not_give_way() {
+        fillP1AndRestartIt();
+        for (int tries = 0; tries < 400; tries++) {
+            boolean cut = tries < 300;
+            group.lost = mail -> cut;
+            group.propose(1, 0, 100, 7);
+            group.run(100);
+        }
+
+        assertThat(group.get(1).results()).hasSize(group.mostInstances + 1);
+    }
+
+    @Test
+    void members_that_clients_keep_full_still_decide_each_others_proposals() {
+        group.mostInstances = 16;
+        group.start(0, 1, 2);
+        List<List<Reply>> accepted = new ArrayList<>();
+        int[] next = {1, 1_000_001, 2_000_001};
+        for (int millis = 0; millis < 5000; millis++) {
+            for (int p = 0; p < 3; p++) {
+                for (var it = group.propose(p, 0, next[p], 7); it.isEmpty(); it = group.propose(p, 0, ++next[p], 7)) {
+                    accepted.add(it);
+                }
+            }
+            group.run(1);
+        }
+
+        assertThat(accepted.subList(0, 3 * 16)).noneMatch(List::isEmpty);
     }
 
     private long offersOfTheNextSecond() {
