@@ -57,8 +57,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final IntFunction<Journal<P>> journals;
     private final FrameOutbox outbox;
     private final SharedInputs shared;
-    private final SharedInputs.Orphans orphans;
-    private final SharedInputs.Quotas quotas;
+    private final Orphans orphans;
+    private final Quotas quotas;
     private final Wire wire;
     private final Probe<P> probe;
     private final LongFunction<?> joining;
@@ -108,8 +108,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.outbox = outbox;
         this.shared = new SharedInputs(
                 PidSet.all(context.n()).without(context.self()), share(count, settings.results()) + FEWEST, outbox);
-        this.orphans = new SharedInputs.Orphans(context.n(), now);
-        this.quotas = new SharedInputs.Quotas(context.n(), settings.mostInstances() / 2);
+        this.orphans = new Orphans(context.n(), now);
+        this.quotas = new Quotas(context.n(), settings.mostInstances() / 2);
         this.wire = blueprint.wire;
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();

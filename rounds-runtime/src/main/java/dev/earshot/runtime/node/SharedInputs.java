@@ -5,7 +5,6 @@ import dev.earshot.runtime.wire.Frame;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -129,84 +128,6 @@ final class SharedInputs {
             offers.remove(offer.name());
             offers.put(offer.name(), new Offer(offer.name(), offer.input(), offer.lacking(), now));
             send(offer, suspected);
-        }
-    }
-
-    /**
-     * The places that a full member keeps for the shared inputs of each peer. Otherwise its own clients could take every
-     * place that comes free. Half of a quota is for instances that were overtaken, so that new ones do not keep them out.
-     */
-    static final class Quotas {
-        private final int quota;
-        private final int[] undecided;
-        private final long[] highest;
-
-        Quotas(int n, int places) {
-            this.quota = Math.max(1, places / Math.max(1, n - 1));
-            this.undecided = new int[n];
-            this.highest = new long[n];
-        }
-
-        boolean admits(int origin, long instance) {
-            return (instance < highest[origin] ? 1 : 2) * undecided[origin] < quota;
-        }
-
-        void opened(int origin, long instance) {
-            undecided[origin]++;
-            highest[origin] = Math.max(highest[origin], instance);
-        }
-
-        void closed(int origin) {
-            undecided[origin]--;
-        }
-    }
-
-    /**
-     * The resumed instances of a member that shares inputs. A journal has no input to offer, so an instance that a majority
-     * lacks stays undecided until somebody proposes in it again.
-     */
-    static final class Orphans {
-        private static final long PATIENCE_NANOS = 10_000_000_000L;
-
-        private final int n;
-
-        /** The peers that have sent a message in each. */
-        private final Map<Groups.Name, PidSet> joined = new HashMap<>();
-
-        private boolean cutOff;
-        private long connectedSince;
-
-        Orphans(int n, long now) {
-            this.n = n;
-            this.connectedSince = now;
-        }
-
-        void add(Groups.Name name) {
-            joined.put(name, PidSet.empty());
-        }
-
-        /** The instance has an input or an outcome. */
-        void remove(Groups.Name name) {
-            if (!joined.isEmpty()) {
-                joined.remove(name);
-            }
-        }
-
-        void heard(int from, int group, long instance) {
-            if (!joined.isEmpty()) {
-                joined.computeIfPresent(new Groups.Name(group, instance), (name, peers) -> peers.with(Pid.of(from)));
-            }
-        }
-
-        void suspect(PidSet silent, long now) {
-            connectedSince = cutOff ? now : connectedSince;
-            cutOff = 2 * silent.size() >= n;
-        }
-
-        /** Whether no majority has shown that it has the instance, though one has long been in reach. */
-        boolean isHopeless(Groups.Name name, long now) {
-            PidSet peers = joined.get(name);
-            return peers != null && 2 * (peers.size() + 1) <= n && !cutOff && now - connectedSince > PATIENCE_NANOS;
         }
     }
 }
