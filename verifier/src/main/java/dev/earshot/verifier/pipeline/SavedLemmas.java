@@ -133,7 +133,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
             }
             try {
                 folder.get().write(stated.protocol, next);
-                return List.of(name + " is saved; commit it");
+                return List.of(name + " is saved in " + folder.get().path().getFileName() + "; commit that folder");
             } catch (IOException e) {
                 return List.of(
                         name + " is not saved, since " + folder.get().path() + " is no folder that can be written");

@@ -1,20 +1,20 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.structure.Evaluator;
-import java.util.Objects;
-import dev.earshot.verifier.transition.Tense;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.Tense;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
