@@ -36,7 +36,7 @@ for draft; do
   name=$(basename "$draft" .java)
   cpu=$(timed "$this" "published.$name")
   awk -v name="$name" -v cpu="$cpu" -v unit="$unit" -v claimed="$(grep -c 'spec.termination' "$drafts/$name.java")" '
-    /^PROVED for all n +termination / { ends++ }
+    /^PROVED for all n.*  termination  / { ends++ }
     /^RESULT / { reported = 1; for (i = 2; i <= NF; i++) { split($i, pair, "="); count[pair[1]] = pair[2] } }
     END {
       open = count["claims"] - count["proved"] - count["reached"] - (claimed - ends)
