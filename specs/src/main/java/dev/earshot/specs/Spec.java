@@ -224,8 +224,8 @@ public final class Spec<P> {
      * prints what it infers for such a round in this form.
      *
      * <pre>{@code
-     * spec.termination("all decide").when(first).then().when(second).then("all have decided", goal);
-     * spec.afterGoodRound("all decide", 1, "all are ready", g -> g.forAll(p -> p.ready));
+     * spec.termination("ends").when(PerRound.complete()).then().then("all have decided", Consensus.allDecided());
+     * spec.afterGoodRound("ends", 1, "one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))));
      * }</pre>
      *
      * @param round counted from 1

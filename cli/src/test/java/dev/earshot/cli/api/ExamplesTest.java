@@ -1,6 +1,7 @@
 package dev.earshot.cli.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.log.LocalGroup;
 import dev.earshot.log.LogHost;
@@ -50,6 +51,7 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.junit.Algorithms;
 import dev.earshot.verifier.junit.Earshot;
 import dev.earshot.verifier.junit.Expectation;
 import dev.earshot.verifier.report.Format;
@@ -154,6 +156,34 @@ class ExamplesTest {
                 spec.property("agreement", Consensus.agreement());
             }
         }
+    }
+
+    @Test
+    void a_good_round_gets_its_claim_later() {
+        Protocol<HalfRule> protocol = Protocol.of(HalfRule::new, spec -> {
+            spec.termination("ends").when(PerRound.complete()).then().then("all have decided", Consensus.allDecided());
+            spec.afterGoodRound("ends", 1, "one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))));
+        });
+
+        assertThat(protocol.spec().terminations().get(0).links().get(0).reached()).isEqualTo("one value");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_verifier_needs_no_lemma_file() {
+        Protocol<HalfRule> protocol = Protocol.of(HalfRule::new);
+
+        Report report = new Verifier().withLemmas(Path.of("earshot-lemmas"), false).verify(protocol);
+
+        assertThat(report.exitCode()).isEqualTo(1);
+    }
+
+    @Tag("medium")
+    @Test
+    void an_algorithm_is_named_as_broken() {
+        Algorithms all = Algorithms.beside(HalfRule.class).broken(HalfRule.class, Expectation.refuted("agreement"));
+
+        assertThatThrownBy(() -> all.except(HalfRule.class, "again")).hasMessageContaining("is named twice");
     }
 
     @Test

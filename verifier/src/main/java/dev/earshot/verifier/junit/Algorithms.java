@@ -16,14 +16,10 @@ import org.junit.jupiter.api.DynamicTest;
 
 /**
  * Proves every algorithm of a module, so that one without a test of its own cannot pass unnoticed. Immutable.
+ * Return its {@link #obligations} from a {@code @TestFactory}.
  *
  * <pre>{@code
- * @TestFactory
- * Stream<DynamicTest> every_algorithm_is_proved() {
- *     return Algorithms.beside(Vote.class)
- *             .broken(HalfVote.class, Expectation.refuted("agreement"))
- *             .obligations();
- * }
+ * Algorithms all = Algorithms.beside(HalfRule.class).broken(HalfRule.class, Expectation.refuted("agreement"));
  * }</pre>
  *
  * @since 0.6.0

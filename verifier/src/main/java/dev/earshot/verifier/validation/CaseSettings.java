@@ -79,7 +79,7 @@ record CaseSettings(
      */
     CaseSettings wideEnough(Predicate<CaseSettings> comparison) {
         try {
-            comparison.test(this);
+            var unused = comparison.test(this);
             return this;
         } catch (AssertionError difference) {
             for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + 1, WIDTHS.size())) {

@@ -225,7 +225,7 @@ final class Universe implements JavaValues.Filling {
         if (layout instanceof Layout.Product product) {
             List<@Nullable Object> parts = new ArrayList<>();
             for (int i = 0; i < product.components().size(); i++) {
-                parts.add(withoutNull(product.components().get(i), Image.component(object, i)));
+                parts.add(withoutNull(product.components().get(i), Image.component(Objects.requireNonNull(object), i)));
             }
             return admitted(product, JavaValues.record(product.type(), parts));
         }

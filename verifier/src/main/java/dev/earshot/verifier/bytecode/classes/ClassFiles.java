@@ -237,6 +237,9 @@ public final class ClassFiles {
     public static void initialise(Class<?> type) {
         try {
             Class.forName(type.getName(), !DeepStack.isAwaitedBy(type), type.getClassLoader());
+        } catch (ExceptionInInitializerError e) {
+            // it has the cause and its line, which the caller reports
+            throw e;
         } catch (ClassNotFoundException | Error e) {
             throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; mend its constants");
         }
