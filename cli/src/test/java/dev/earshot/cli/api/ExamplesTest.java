@@ -165,7 +165,8 @@ class ExamplesTest {
             spec.afterGoodRound("ends", 1, "one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))));
         });
 
-        assertThat(protocol.spec().terminations().get(0).links().get(0).reached()).isEqualTo("one value");
+        assertThat(protocol.spec().terminations().get(0).links().get(0).reached())
+                .isEqualTo("one value");
     }
 
     @Tag("medium")
@@ -173,7 +174,8 @@ class ExamplesTest {
     void a_verifier_needs_no_lemma_file() {
         Protocol<HalfRule> protocol = Protocol.of(HalfRule::new);
 
-        Report report = new Verifier().withLemmas(Path.of("earshot-lemmas"), false).verify(protocol);
+        Report report =
+                new Verifier().withLemmas(Path.of("earshot-lemmas"), false).verify(protocol);
 
         assertThat(report.exitCode()).isEqualTo(1);
     }
