@@ -9,6 +9,7 @@ this=${EARSHOT_CLONE:-$root}
 other=$(cd "$1" && pwd)
 work=$(mktemp -d)
 watcher=
+side=
 trap '[ -z "$watcher" ] || kill "$watcher"; rm -rf "$work"' EXIT
 export XDG_CACHE_HOME=$work/cache
 TIMEFORMAT='%U %S'
