@@ -98,7 +98,11 @@ final class Verification<P extends RoundProcess<?, ?>> {
         Proofs proofs = counted.orElse(anew);
         Map<ProofObligation, Decision> decided = counted.flatMap(any -> attempted)
                 .orElseGet(() -> {
-                    runs.beforeProofs(context.obligations, proofs.refuted(), proofs::remainder);
+                    Map<ProofObligation, Integer> refuted = proofs.refuted();
+                    if (mayInfer() && refuted.keySet().stream().anyMatch(ProofObligation::restsOnInvariants)) {
+                        runs.expectInference();
+                    }
+                    runs.beforeProofs(context.obligations, refuted, proofs::remainder);
                     return proofs.decide(runs.broken().keySet());
                 });
         context.tellAll(decided);

@@ -59,6 +59,9 @@ final class Queries {
     /** The effort that has gone into searches for smaller runs. */
     private long shortening;
 
+    /** Whether the deep explorations wait for inference, which mostly makes them needless. */
+    private boolean isPostponed;
+
     private Coverage explored = Coverage.NONE;
     private final Map<Stage, Coverage> sampled = new EnumMap<>(Stage.class);
     private final List<String> solverLimits = new ArrayList<>();
@@ -76,6 +79,11 @@ final class Queries {
     void about(Set<String> claims, int largest) {
         subject = claims;
         largestFirst = Math.min(largest, LARGEST_EXPLORED);
+    }
+
+    /** Leaves the deep explorations to the last stage, if sampling has taken place and no run breaks a claim. */
+    void postpone() {
+        isPostponed = affordsSampling();
     }
 
     /** The largest group that the budget let the first exploration enter. */
@@ -137,6 +145,10 @@ final class Queries {
 
     /** While the invariants stand, so does every claim that has no counterexample of its own. */
     void screenedClaims(Asked engine) {
+        isPostponed &= !findings.isRefuted();
+        if (isPostponed) {
+            return;
+        }
         if (doubts.isShaken()) {
             doubts.settle(doubts.screened());
             exploreDeeply(doubts.open(any -> true), engine);
@@ -148,7 +160,7 @@ final class Queries {
     /** If invariants lack only a proof, no small run breaks what rests on them. */
     void unprovedInvariants(Asked engine) {
         Set<String> failing = doubts.failing(ProofObligation::isFoundation);
-        if (failing.isEmpty() || doubts.isSettled()) {
+        if (isPostponed || failing.isEmpty() || doubts.isSettled()) {
             return;
         }
         Set<String> unproved = among(doubts.failing(any -> true));
@@ -161,6 +173,14 @@ final class Queries {
         }
         doubts.settle(failing);
         exploreDeeply(doubts.open(any -> true), engine);
+    }
+
+    void postponed(Asked engine) {
+        if (isPostponed) {
+            isPostponed = false;
+            screenedClaims(engine);
+            unprovedInvariants(engine);
+        }
     }
 
     void briefSampleIfInDoubt(Asked engine) {

@@ -91,6 +91,11 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         return queries.entered();
     }
 
+    /** Inference follows the proofs, so the deep explorations are left to {@link #last}. */
+    public void expectInference() {
+        queries.postpone();
+    }
+
     /** A claim that resists the short attempts at a proof is often false in a large group. */
     public void beforeLongProofs() {
         run(Stage.RESISTING, () -> false);

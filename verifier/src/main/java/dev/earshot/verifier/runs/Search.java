@@ -51,6 +51,7 @@ record Search(Stage stage, Engine.Kind engine, Findings.Quality quality, BiConsu
             new Search(Stage.SCREENED, EXPLICIT, MINIMAL, Queries::screenedClaims),
             new Search(Stage.UNPROVED, EXPLICIT, MINIMAL, Queries::unprovedInvariants),
             new Search(Stage.UNPROVED, SAMPLING, ANY, Queries::briefSampleIfInDoubt),
+            new Search(Stage.LAST, EXPLICIT, MINIMAL, Queries::postponed),
             new Search(Stage.LAST, BOUNDED, MINIMAL, Queries::openClaims),
             new Search(Stage.LAST, BOUNDED, MINIMAL, Queries::throwingCode),
             new Search(Stage.LAST, BOUNDED, ANY, Queries::phaseAfterRefutedInvariant),
