@@ -88,7 +88,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         hasSearched = true;
         goal = Optional.empty();
         decided.resisting(goal);
-        progress.status(protocol.name() + ": finished inferring");
+        progress.status(protocol.name() + ": checking the lemmas, and searching runs against open claims");
     }
 
     /** Says how to avoid the search next time, if there was one. */
