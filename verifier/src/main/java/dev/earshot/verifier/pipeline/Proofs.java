@@ -74,8 +74,18 @@ final class Proofs {
      * @param shown the alternative that was proved
      * @param outcome the last answer of the solver; empty if it was not asked, or the proof is from the store
      * @param isPassedOver whether no proof was tried, since a run breaks its claim or one that it rests on
+     * @param hasGap whether the bounded check gave up in some group
      */
-    record Decision(ObligationReport report, Optional<Sequent> shown, Optional<Outcome> outcome, boolean isPassedOver) {
+    record Decision(
+            ObligationReport report,
+            Optional<Sequent> shown,
+            Optional<Outcome> outcome,
+            boolean isPassedOver,
+            boolean hasGap) {
+        Decision(ObligationReport report, Optional<Sequent> shown, Optional<Outcome> outcome, boolean isPassedOver) {
+            this(report, shown, outcome, isPassedOver, false);
+        }
+
         boolean isProved() {
             return report.verdict().isGood();
         }
@@ -261,7 +271,8 @@ final class Proofs {
                     report(obligation, proved, proof.get().effort(), start, true),
                     Optional.of(obligation.alternatives().get(proof.get().alternative())),
                     Optional.empty(),
-                    false);
+                    false,
+                    proof.get().hasGap());
         }
         Optional<Outcome.Proved> unchecked = screening.unchecked(obligation);
         if (unchecked.isPresent()) {
@@ -349,6 +360,8 @@ final class Proofs {
             }
         }
         Verdict verdict = verdictIfPossible(obligation, outcome);
+        boolean hasGap =
+                small.filter(it -> it.hasGapUpTo(options.proving().nCheck())).isPresent();
         if (session.isCancelled()) {
             verdict = verdict.isGood()
                     ? unknown("cancelled, perhaps before the premises were known to be possible")
@@ -356,7 +369,7 @@ final class Proofs {
         } else if (verdict.isGood() && isPure) {
             entries.of(Map.entry(obligation, patience))
                     .keep(new Results.Proof(
-                            effort, obligation.alternatives().indexOf(shown), budget.requests() > requests));
+                            effort, obligation.alternatives().indexOf(shown), budget.requests() > requests, hasGap));
         } else if (outcome instanceof Outcome.Unknown open && before.isEmpty()) {
             attempts.filter(Results.Entry::isStored)
                     .ifPresent(it -> it.keep(new Unproved(open, text(obligation), budget.grants(obligation))));
@@ -365,7 +378,8 @@ final class Proofs {
                 report(obligation, verdict, effort, start, before.isPresent()),
                 Optional.ofNullable(shown),
                 Optional.ofNullable(outcome),
-                false);
+                false,
+                hasGap);
     }
 
     private static String text(ProofObligation obligation) {

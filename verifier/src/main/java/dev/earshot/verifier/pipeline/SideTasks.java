@@ -142,6 +142,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                         .and(branches.map(BranchNotes::await).orElse(ReportNotes.NONE))
                         .and(searched)
                         .andSelfChecks(unsearched())
+                        .andSelfChecks(givenUp())
                         .and(done.notes()),
                 context.lemmas,
                 Optional.empty());
@@ -173,6 +174,17 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                 ? List.of()
                 : List.of("the bounded check tried at most four integers for " + count + " of " + decided.size()
                         + " obligations, which have too many combinations of keys");
+    }
+
+    /** A note if the bounded check of some proofs has not covered all small groups. */
+    private List<String> givenUp() {
+        long count = decided.values().stream()
+                .filter(it -> it.isProved() && it.hasGap())
+                .count();
+        return count == 0
+                ? List.of()
+                : List.of("the bounded check gave up in some small group for " + count + " of " + decided.size()
+                        + " obligations, whose proofs stand without it");
     }
 
     /** Assumptions and conditions that are known to be possible in larger groups only. */

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import java.util.Optional;
 
@@ -58,6 +59,16 @@ public final class SmallGroups {
                     ? new Outcome.Held(n, n, none.bounds())
                     : new Outcome.Held(held.from(), n, held.bounds().meet(none.bounds()));
         }
+    }
+
+    /**
+     * Whether a search gave up before all groups of up to n processes were covered.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasGapUpTo(int n) {
+        return gap && (held == null || held.to() < n);
     }
 
     /** The counterexample, if there is one. */

@@ -34,11 +34,12 @@ public final class Results {
      *
      * @param alternative the index of the sequent that was proved
      * @param isLong whether it took a long attempt, so that it counts only while the budget allows one
+     * @param hasGap whether the search of some small group gave up
      */
-    public record Proof(long effort, int alternative, boolean isLong) {
+    public record Proof(long effort, int alternative, boolean isLong, boolean hasGap) {
         /** One that a short attempt found. */
         public Proof(long effort, int alternative) {
-            this(effort, alternative, false);
+            this(effort, alternative, false, false);
         }
     }
 

@@ -10,11 +10,14 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.structure.Meter;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -153,6 +156,18 @@ class BudgetsTest {
         assertThat(keys.notes()).anyMatch(note -> note.startsWith("the bounded check tried at most four integers"));
         assertThat(keys.notes())
                 .anyMatch(note -> note.contains("in part or not at all, since they would cost too much"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_bounded_check_that_gives_up_is_told_also_from_the_cache() {
+        Verifier verifier =
+                new Verifier(ToyBudget.options(20), Progress.none(), Reader.create(), ProofStore.inMemory());
+        String gap = "the bounded check gave up in some small group";
+
+        assertThat(verifier.verify(worker(Work.IDLE)).notes()).noneMatch(note -> note.startsWith(gap));
+        assertThat(verifier.verify(worker(Work.COUNT_PAIRS)).notes()).anyMatch(note -> note.startsWith(gap));
+        assertThat(verifier.verify(worker(Work.COUNT_PAIRS)).notes()).anyMatch(note -> note.startsWith(gap));
     }
 
     static final class Describing extends RoundProcess<Integer, String> {
