@@ -116,6 +116,8 @@ final class ClassDigest {
         final Set<String> owners = new HashSet<>();
         /** Names with descriptors. */
         final Set<String> calls = new HashSet<>();
+        /** The static fields, named likewise, whose objects it may change or pass on. */
+        final Set<String> taken = new HashSet<>();
         /** Integers as {@code Long}, and strings. */
         final Set<Object> constants = new HashSet<>();
 
@@ -231,6 +233,9 @@ final class ClassDigest {
                 add(local.var);
             } else if (instruction instanceof FieldInsnNode field) {
                 member(field.owner, field.name, field.desc);
+                if (opcode == Opcodes.GETSTATIC && !FieldUses.onlyLooks(field)) {
+                    taken.add(field.name + field.desc);
+                }
             } else if (instruction instanceof MethodInsnNode call) {
                 member(call.owner, call.name, call.desc);
             } else if (instruction instanceof JumpInsnNode jump) {

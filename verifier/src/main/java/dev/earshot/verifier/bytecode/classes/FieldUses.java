@@ -30,6 +30,19 @@ public final class FieldUses implements FieldLines {
                 .findFirst();
     }
 
+    /** Whether the field is read just for its length, or for a primitive element at an index such as {@code a.b().c}. */
+    static boolean onlyLooks(FieldInsnNode read) {
+        AbstractInsnNode next = read.getNext();
+        if (next.getOpcode() < Opcodes.ICONST_0 || next.getOpcode() > Opcodes.ALOAD) {
+            return next.getOpcode() == Opcodes.ARRAYLENGTH;
+        }
+        do {
+            next = next.getNext();
+        } while (next.getOpcode() == Opcodes.GETFIELD
+                || (next.getOpcode() == Opcodes.INVOKEVIRTUAL && ((MethodInsnNode) next).desc.matches("\\(\\)[^V].*")));
+        return List.of(Opcodes.IALOAD, Opcodes.LALOAD, Opcodes.BALOAD).contains(next.getOpcode());
+    }
+
     /** The assignments in methods. A field without any is filled in place, so then all its uses count. */
     @Override
     public List<String> storing(Class<?> process, Field field) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.lockstep.Protocol;
@@ -41,36 +42,60 @@ public final class Mentions {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The names, with descriptors, of the members that the static initialisers of all other classes may reach. */
+    /** The static fields, as names with descriptors, whose objects the initialisers of all other classes may change. */
     public static Set<String> ofInitialisers(Protocol<?> protocol, Class<?> except) {
-        Map<String, ClassDigest> files = files(protocol);
-        Set<String> named = new HashSet<>();
-        for (int known = -1; known < named.size(); ) {
-            known = named.size();
-            files.forEach((owner, file) -> file.methods().forEach((method, piece) -> {
-                if (method.startsWith("<clinit>")
-                        ? !owner.equals(Type.getInternalName(except))
-                        : named.contains(method) && (!method.startsWith("<init>") || named.contains(owner))) {
-                    named.addAll(piece.calls);
-                    named.addAll(piece.owners);
-                }
-            }));
-        }
-        return named;
+        Map<Class<?>, ClassDigest> files = files(protocol);
+        Set<String> made = new HashSet<>();
+        // the others may meet the objects that the excepted initialiser makes
+        taken(files, Object.class, made);
+        return taken(files, except, made);
     }
 
-    private static Map<String, ClassDigest> files(Protocol<?> protocol) {
+    private static Set<String> taken(Map<Class<?>, ClassDigest> files, Class<?> except, Set<String> made) {
+        Set<String> named = new HashSet<>();
+        Set<String> taken = new HashSet<>();
+        for (int known = -1; known < named.size() + made.size(); ) {
+            known = named.size() + made.size();
+            files.forEach((owner, file) -> {
+                Set<String> callbacks = callbacks(files.keySet().stream()
+                        .filter(it -> owner.isAssignableFrom(it) && made.contains(Type.getInternalName(it))));
+                file.methods().forEach((method, piece) -> {
+                    boolean isCalled = named.contains(method)
+                            && (!method.startsWith("<init>") || named.contains(Type.getInternalName(owner)));
+                    if (method.startsWith("<clinit>") ? owner != except : isCalled || callbacks.contains(method)) {
+                        named.addAll(piece.calls);
+                        named.addAll(piece.owners);
+                        made.addAll(piece.types);
+                        taken.addAll(piece.taken);
+                    }
+                });
+            });
+        }
+        return taken;
+    }
+
+    /** The methods that a library may call on objects of the classes. Only engines run processes, rounds and specifications. */
+    private static Set<String> callbacks(Stream<Class<?>> types) {
+        return types.flatMap(type -> ClassFiles.above(type).stream())
+                .filter(it -> it.isInterface() ? ClassFiles.isOfLibrary(it) : ClassFiles.isOfJdk(it))
+                .filter(it -> it != Specification.class)
+                .flatMap(it -> Stream.of(it.getDeclaredMethods()))
+                .map(it -> it.getName() + Type.getMethodDescriptor(it))
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<Class<?>, ClassDigest> files(Protocol<?> protocol) {
         Set<String> seen = new LinkedHashSet<>(List.of(Type.getInternalName(protocol.type())));
         protocol.spec()
                 .claims()
                 .forEach(it -> seen.add(it.where().getClassName().replace('.', '/')));
         Specifications.all(protocol.type()).forEach(it -> seen.add(Type.getInternalName(it)));
         Deque<String> left = new ArrayDeque<>(seen);
-        Map<String, ClassDigest> files = new HashMap<>();
+        Map<Class<?>, ClassDigest> files = new HashMap<>();
         for (int read = 0; read < CLASSES && !left.isEmpty(); read++) {
             String name = left.remove();
             file(name, protocol.type().getClassLoader()).ifPresent(file -> {
-                files.put(name, file);
+                files.put(ClassFiles.load(name, protocol.type()), file);
                 pieces(file)
                         .flatMap(piece -> Stream.concat(piece.types.stream(), piece.owners.stream()))
                         .filter(it -> seen.add(it) && !KNOWN.matcher(it).matches())

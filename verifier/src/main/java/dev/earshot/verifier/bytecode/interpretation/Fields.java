@@ -1,7 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Round;
-import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldUses;
 import dev.earshot.verifier.bytecode.classes.Mentions;
@@ -115,16 +114,13 @@ final class Fields {
             }
         }
         Set<String> reached = Mentions.ofInitialisers(step.machine().model.protocol, field.getDeclaringClass());
-        // another constant may hold the same array, or one of its rows
+        // the JDK hands out the constants of an enum, so code need not name them
         return !Modifier.isPublic(field.getModifiers())
-                && Stream.of(field.getDeclaringClass().getDeclaredFields())
-                        .filter(it -> Modifier.isStatic(it.getModifiers()) && !it.isSynthetic())
-                        .filter(it -> reached.contains(it.getName() + Type.getDescriptor(it.getType())))
-                        .noneMatch(it -> Parts.any(Constants.value(it, null), Fields::showsArray));
-    }
-
-    private static boolean showsArray(Object part) {
-        return part != null && (part.getClass().isArray() || (part instanceof List<?> && Parts.canChange(part)));
+                && step.machine()
+                        .reproducible
+                        .holders(Constants.value(field, null))
+                        .noneMatch(it -> it.isEnumConstant()
+                                || reached.contains(it.getName() + Type.getDescriptor(it.getType())));
     }
 
     private static Val read(Step step, Val object, FieldInsnNode instruction) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -69,7 +70,7 @@ final class ConstantRules {
                 tokens);
     }
 
-    static boolean isSame(int opcode, Field field, ClassFiles.Code code) {
+    static boolean isSame(FieldInsnNode access, Field field, ClassFiles.Code code) {
         Class<?> declaring = field.getDeclaringClass();
         boolean initialising = declaring == code.owner() && code.method().name.equals("<clinit>");
         boolean constructing =
@@ -77,8 +78,10 @@ final class ConstantRules {
         boolean ofProcess = RoundProcess.class.isAssignableFrom(declaring);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
 
-        boolean changing = field.getType().isArray() || Receivers.isChanging(Type.getType(field.getType()));
-        return switch (opcode) {
+        boolean changing = field.getType().isArray()
+                ? References.after(access).getOpcode() != Opcodes.ARRAYLENGTH
+                : Receivers.isChanging(Type.getType(field.getType()));
+        return switch (access.getOpcode()) {
             case Opcodes.GETSTATIC ->
                 isFinal
                         && !Assertions.isAnswer(field.getName(), field.getModifiers())

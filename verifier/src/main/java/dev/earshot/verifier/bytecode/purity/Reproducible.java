@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -110,6 +111,11 @@ public final class Reproducible {
     public void requireInitialised(Class<?> type) {
         initialised(type, null);
         finish();
+    }
+
+    /** The static fields of the inspected classes through which code may get the array. */
+    public Stream<Field> holders(Object array) {
+        return statics.holders(array);
     }
 
     /** Looks at the static initialisers that a use of the class may run: its own, and those of what it is made from. */
@@ -397,7 +403,7 @@ public final class Reproducible {
             }
             return;
         }
-        if (!ConstantRules.isSame(instruction.getOpcode(), field, code)) {
+        if (!ConstantRules.isSame(instruction, field, code)) {
             throw changing(
                     "field " + field.getName() + " of " + declaring.getSimpleName() + ", which is shared or changes,",
                     field.getName());

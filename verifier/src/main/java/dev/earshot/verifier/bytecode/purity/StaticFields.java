@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.purity;
 
+import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
@@ -13,6 +14,7 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,10 +85,41 @@ final class StaticFields {
                     || value instanceof Appendable
                     || (hasChanges && !Library.isValue(Type.getType(type)));
         }
+        return ofObjects(type).anyMatch(field -> mayChange(field, value, seen));
+    }
+
+    private static Stream<Field> ofObjects(Class<?> type) {
         return ClassFiles.above(type).stream()
                 .filter(each -> !ClassFiles.isOfJdk(each))
                 .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                .anyMatch(field -> !Modifier.isStatic(field.getModifiers()) && mayChange(field, value, seen));
+                .filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    Stream<Field> holders(Object array) {
+        return fields.keySet().stream()
+                .filter(field -> mayHold(field, null, array, Collections.newSetFromMap(new IdentityHashMap<>())));
+    }
+
+    private static boolean mayHold(Field field, @Nullable Object owner, Object array, Set<Object> seen) {
+        try {
+            return !field.trySetAccessible() || mayHold(field.get(owner), array, seen);
+        } catch (IllegalAccessException | LinkageError unknown) {
+            return true;
+        }
+    }
+
+    private static boolean mayHold(@Nullable Object value, Object array, Set<Object> seen) {
+        if (value == null || value == array || value instanceof Class<?> || !seen.add(value)) {
+            return value == array;
+        }
+        Class<?> type = value.getClass();
+        if (!type.isArray() && !ClassFiles.isOfLibrary(type)) {
+            return ofObjects(type).anyMatch(field -> mayHold(field, value, array, seen));
+        }
+        // a function may have captured the array, and a list may be a view of it
+        boolean hides = value instanceof List<?> ? array instanceof Object[] : Kind.of(type) == Kind.OTHER;
+        return (hides && !Library.isImmutable(type))
+                || Stream.of(Parts.of(value)).anyMatch(part -> mayHold(part, array, seen));
     }
 
     private boolean anyMayChange(Object whole, Set<Object> seen) {
