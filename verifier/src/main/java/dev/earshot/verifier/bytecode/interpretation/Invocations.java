@@ -61,6 +61,9 @@ final class Invocations {
         if (owner.isArray() && instruction.name.equals("clone")) {
             return step.machine().iteration.access(call);
         }
+        if (ClassFiles.isModel(caller) && instruction.name.equals("equals") && owner == Object.class) {
+            return Val.bool(Equality.equal(call, call.nonNull(0), call.argument(1)));
+        }
         Val result = switch (instruction.getOpcode()) {
             case Opcodes.INVOKESTATIC -> ofClass(call, owner);
             case Opcodes.INVOKESPECIAL -> special(call, caller, owner);
