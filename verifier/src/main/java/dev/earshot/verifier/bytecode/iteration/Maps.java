@@ -25,6 +25,7 @@ import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -113,7 +114,13 @@ final class Maps {
     /** A method of the keys, values or entries. */
     static Val operate(Call call, Method method, View view) {
         if (call.name().equals("contains") && view.part.equals("entrySet")) {
-            throw call.refusal("a search for an entry; use get");
+            if (!(call.datum(present(call, call.argument(1))) instanceof Datum.Product entry)
+                    || entry.type() != Map.Entry.class) {
+                throw call.refusal("a search for an entry that is not of the JDK; use get, or Map.entry");
+            }
+            Equality.requireBuiltIn(call, Store.keyed(call, view.map).value(), "use get");
+            Equality.requireBuiltIn(call, entry, "use get");
+            return Models.call(call, MapModel.class, "holds", List.of(view.map, new Val.Data(entry)));
         }
         if (view.isReadOnly && !call.name().equals("contains")) {
             return Containers.common(call, method);
@@ -191,6 +198,9 @@ final class Maps {
     }
 
     private static void requireKey(Call call, Datum.Keyed in, Datum key) {
+        if (key instanceof Datum.Product entry && entry.type() == Map.Entry.class) {
+            throw call.refusal("an entry is used as a key; use its own key, or a record");
+        }
         Equality.requireBuiltIn(call, key, "leave that equals out");
         Equality.requireBuiltInHash(call, key);
         if (in.origin().mayCompare()) {

@@ -43,6 +43,10 @@ public final class MapModel {
         return matches;
     }
 
+    static <K, V> boolean holds(Map<K, V> map, Map.Entry<K, V> entry) {
+        return holds(map, entry.getKey(), entry.getValue());
+    }
+
     private static <K, V> boolean holds(Map<K, V> map, K key, V expected) {
         return map.containsKey(key) && Objects.equals(map.get(key), expected);
     }
