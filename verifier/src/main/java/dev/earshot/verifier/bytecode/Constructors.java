@@ -59,24 +59,15 @@ final class Constructors {
         } else if (layout instanceof Layout.Choice choice) {
             List<Datum.Case> cases = ((Datum.Choice) choice.read(List.<Term>copyOf(at), Tense.NOW)).cases();
             for (int i = 0; i < cases.size(); i++) {
-                String part = name + "." + cases.get(i).type().getSimpleName();
-                visit(
-                        part,
-                        choice.cases().get(i).layout(),
-                        at,
-                        Terms.and(guard, cases.get(i).guard()));
+                Datum.Case each = cases.get(i);
+                String part = name + "." + each.type().getSimpleName();
+                visit(part, choice.cases().get(i).layout(), at, Terms.and(guard, each.guard()));
             }
-        } else if (layout instanceof Layout.Product product) {
-            if (!product.type().isRecord()) {
-                return;
-            }
+        } else if (layout instanceof Layout.Product product && product.type().isRecord()) {
             guess(name, product, at, guard);
             for (int i = 0; i < product.components().size(); i++) {
-                visit(
-                        name + "." + RecordClass.of(product.type()).name(i),
-                        product.components().get(i),
-                        at,
-                        guard);
+                String part = name + "." + RecordClass.of(product.type()).name(i);
+                visit(part, product.components().get(i), at, guard);
             }
         }
     }

@@ -14,6 +14,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -85,35 +86,31 @@ final class RoundList {
         if (!code.method().tryCatchBlocks.isEmpty()) {
             chosen = code.start();
         }
-        Lines lines = new Lines(code);
-        AbstractInsnNode[] instructions = code.method().instructions.toArray();
         int elements = 0;
-        for (int i = 0; i < instructions.length; i++) {
-            if (instructions[i].getOpcode() == Opcodes.AASTORE && --elements < 0
-                    || instructions[i] instanceof MethodInsnNode add
-                            && add.name.equals("add")
-                            && add.desc.startsWith("(I")) {
-                placed = lines.site(i, caller);
+        for (Map.Entry<AbstractInsnNode, Site> entry : Lines.sites(code, caller).entrySet()) {
+            AbstractInsnNode each = entry.getKey();
+            Site site = entry.getValue();
+            if (each.getOpcode() == Opcodes.AASTORE && --elements < 0
+                    || each instanceof MethodInsnNode add && add.name.equals("add") && add.desc.startsWith("(I")) {
+                placed = site;
             }
-            if (chosen == null && (chooses(instructions[i]) || mayFail(instructions[i]))) {
-                chosen = lines.site(i, caller);
+            if (chosen == null && (chooses(each) || mayFail(each))) {
+                chosen = site;
             }
-            elements += beginsElement(instructions[i]) ? 1 : 0;
-            String obstacle = instructions[i].getOpcode() < 0 ? null : obstacle(instructions[i], code);
+            elements += beginsElement(each) ? 1 : 0;
+            String obstacle = each.getOpcode() < 0 ? null : obstacle(each, code);
             if (obstacle != null) {
-                refuse(lines.site(i, caller), obstacle);
+                refuse(site, obstacle);
                 return false;
             }
-            Optional<Method> factory =
-                    instructions[i] instanceof MethodInsnNode call ? factory(call, code) : Optional.empty();
-            if (factory.filter(entered::add).isPresent()
-                    && !check(machine.files.code(factory.get()), lines.site(i, caller))) {
+            Optional<Method> factory = each instanceof MethodInsnNode call ? factory(call, code) : Optional.empty();
+            if (factory.filter(entered::add).isPresent() && !check(machine.files.code(factory.get()), site)) {
                 return false;
             }
-            if (instructions[i] instanceof MethodInsnNode call && call.name.equals("<init>")) {
+            if (each instanceof MethodInsnNode call && call.name.equals("<init>")) {
                 Class<?> made = ClassFiles.load(call.owner, code.owner());
                 boolean round = Round.class.isAssignableFrom(made) && made != Round.class;
-                if (round && !check(machine.files.constructor(made, call.desc), lines.site(i, caller))) {
+                if (round && !check(machine.files.constructor(made, call.desc), site)) {
                     return false;
                 }
             }

@@ -44,18 +44,8 @@ public final class ClassFiles {
     public record Code(Class<?> owner, ClassNode file, MethodNode method) {
         /** As in {@code LastVoting.Collect.update}; a lambda has the name of the method around it. */
         public String name() {
-            String simple = owner.getName()
-                    .substring(
-                            owner.getPackageName().isEmpty()
-                                    ? 0
-                                    : owner.getPackageName().length() + 1);
-            String name = method.name;
-            if (name.startsWith("lambda$")) {
-                String around = name.substring("lambda$".length());
-                int end = around.indexOf('$');
-                name = (end < 0 ? around : around.substring(0, end)) + " (lambda)";
-            }
-            return simple.replace('$', '.') + "." + name;
+            String name = method.name.replaceFirst("^lambda[$]([^$]*).*", "$1 (lambda)");
+            return simpleName(Type.getType(owner)) + "." + name;
         }
 
         /** Whether it is the {@code equals}, {@code hashCode} or {@code toString} that the compiler writes for a record. */

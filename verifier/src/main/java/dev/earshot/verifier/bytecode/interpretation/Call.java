@@ -162,16 +162,15 @@ public record Call(
         if (guard == Literal.TRUE) {
             return Objects.requireNonNullElse(body.apply(this), Val.Poison.WORD);
         }
-        Map<Object, Val> own = new LinkedHashMap<>(heap);
-        Call on = new Call(machine, name, descriptor, arguments, own, path.when(guard), site);
+        Call on = apart().on(path.when(guard));
         Val result;
         try {
             result = body.apply(on);
         } catch (Machine.NeverReturns never) {
             return null;
         }
-        if (!own.equals(heap)) {
-            heap.putAll(StackFrame.join(guard, new StackFrame(0, own), new StackFrame(0, heap)).heap);
+        if (!on.heap.equals(heap)) {
+            heap.putAll(StackFrame.join(guard, new StackFrame(0, on.heap), new StackFrame(0, heap)).heap);
         }
         return result == null ? Val.Poison.WORD : result;
     }

@@ -16,7 +16,6 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +47,10 @@ public final class Casts {
 
     private static Term isOf(Machine machine, Val value, Class<?> type) {
         if (value.datum() instanceof Datum.Choice choice) {
-            List<Term> guards = new ArrayList<>();
-            for (Datum.Case each : choice.cases()) {
-                if (isOf(machine, new Val.Data(each.content()), type) == Literal.TRUE) {
-                    guards.add(each.guard());
-                }
-            }
+            List<Term> guards = choice.cases().stream()
+                    .filter(each -> isOf(machine, new Val.Data(each.content()), type) == Literal.TRUE)
+                    .map(Datum.Case::guard)
+                    .toList();
             return guards.size() == choice.cases().size() ? Literal.TRUE : Terms.or(guards);
         }
         if (value instanceof Val.Lambda lambda && given(value) == null) {

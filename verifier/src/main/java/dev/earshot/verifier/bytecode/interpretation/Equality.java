@@ -215,13 +215,10 @@ public final class Equality {
             return Literal.TRUE;
         }
         if (right instanceof Datum.Choice choice) {
-            List<Term> ways = new ArrayList<>();
-            for (Datum.Case each : choice.cases()) {
-                if (each.guard() != Literal.FALSE) {
-                    ways.add(Terms.and(each.guard(), builtIn(call, a, new Val.Data(each.content()))));
-                }
-            }
-            return Terms.or(ways);
+            return Terms.or(choice.cases().stream()
+                    .filter(each -> each.guard() != Literal.FALSE)
+                    .map(each -> Terms.and(each.guard(), builtIn(call, a, new Val.Data(each.content()))))
+                    .toList());
         }
         if (left instanceof Datum.Atom first && right instanceof Datum.Atom second) {
             return atoms(first, second);

@@ -72,14 +72,10 @@ public final class ExactDoubles {
         Fraction value = at(call, 0);
         return switch (call.name()) {
             case "floor" -> new Fraction(floor(call, value.numerator(), value.denominator()), 1, 0);
-            case "ceil" ->
-                new Fraction(
-                        floor(
-                                call,
-                                Terms.add(value.numerator(), Terms.integer(value.denominator() - 1)),
-                                value.denominator()),
-                        1,
-                        0);
+            case "ceil" -> {
+                Term raised = Terms.add(value.numerator(), Terms.integer(value.denominator() - 1));
+                yield new Fraction(floor(call, raised, value.denominator()), 1, 0);
+            }
             default -> {
                 Fraction above = sum(call, value, constant(0.5));
                 yield Val.of(floor(call, above.numerator(), above.denominator()), long.class);

@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Terms;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -95,34 +96,25 @@ public final class Instructions {
     }
 
     private static void increment(Step step, IincInsnNode increment) {
-        Val old = step.frame().locals[increment.var];
-        step.frame().locals[increment.var] = step.compute(
-                1,
-                List.of(old),
-                () -> result(step, int.class, Opcodes.IADD, List.of(old, Val.integer(increment.incr))));
+        List<Val> terms = List.of(step.frame().locals[increment.var], Val.integer(increment.incr));
+        step.frame().locals[increment.var] = step.compute(1, terms, () -> result(step, int.class, Opcodes.IADD, terms));
     }
 
     private static void typed(Step step, TypeInsnNode instruction) {
-        StackFrame frame = step.frame();
         switch (instruction.getOpcode()) {
             case Opcodes.NEW ->
                 step.push(1, List.of(), () -> Construction.allocate(step.machine(), step.load(instruction.desc)));
-            case Opcodes.CHECKCAST -> {
-                Val value = frame.pop();
-                step.push(
-                        1,
-                        List.of(value),
-                        () -> Casts.cast(step.call("a cast", "", List.of(value)), value, step.load(instruction.desc)));
-            }
-            case Opcodes.INSTANCEOF -> {
-                Val value = frame.pop();
-                step.push(
-                        1,
-                        List.of(value),
-                        () -> Val.bool(Casts.isInstance(step.machine(), value, step.load(instruction.desc))));
-            }
+            case Opcodes.CHECKCAST ->
+                unary(step, 1, it -> Casts.cast(step.call("a cast", "", List.of(it)), it, step.load(instruction.desc)));
+            case Opcodes.INSTANCEOF ->
+                unary(step, 1, it -> Val.bool(Casts.isInstance(step.machine(), it, step.load(instruction.desc))));
             default -> array(step, "[" + Type.getObjectType(instruction.desc).getDescriptor(), 1);
         }
+    }
+
+    private static void unary(Step step, int size, UnaryOperator<Val> operation) {
+        Val value = step.frame().pop();
+        step.push(size, List.of(value), () -> operation.apply(value));
     }
 
     private static void array(Step step, String descriptor, int dimensions) {
@@ -148,11 +140,9 @@ public final class Instructions {
         } else if (opcode >= Opcodes.IADD && opcode <= Opcodes.LXOR) {
             arithmetic(step, opcode);
         } else if (opcode == Opcodes.I2L) {
-            Val value = frame.pop();
-            step.push(2, List.of(value), () -> Val.of(integer(value), long.class));
+            unary(step, 2, value -> Val.of(integer(value), long.class));
         } else if (opcode == Opcodes.L2I) {
-            Val value = frame.pop();
-            step.push(1, List.of(value), () -> Val.integer(kept(step, int.class, integer(value))));
+            unary(step, 1, value -> Val.integer(kept(step, int.class, integer(value))));
         } else if (opcode == Opcodes.LCMP) {
             List<Val> operands = frame.pop(2);
             step.push(1, operands, () -> Numbers.comparison(integer(operands.get(0)), integer(operands.get(1)), false));
@@ -283,8 +273,7 @@ public final class Instructions {
                 });
             }
         } else if (opcode >= Opcodes.I2B && opcode <= Opcodes.I2S) {
-            Val value = frame.pop();
-            step.push(1, List.of(value), () -> {
+            unary(step, 1, value -> {
                 throw new Unreadable(
                         "a narrowing cast; integers are mathematical in a proof: use one type throughout", "(");
             });

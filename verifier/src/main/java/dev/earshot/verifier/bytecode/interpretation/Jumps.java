@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
@@ -29,11 +30,8 @@ public final class Jumps {
     /** The condition of each branch, in the order of the node's branches. */
     static List<Term> conditions(Step step, AbstractInsnNode instruction) {
         if (instruction instanceof TableSwitchInsnNode table) {
-            List<Integer> keys = new ArrayList<>();
-            for (int key = table.min; key <= table.max; key++) {
-                keys.add(key);
-            }
-            return choice(step, keys);
+            return choice(
+                    step, IntStream.rangeClosed(table.min, table.max).boxed().toList());
         }
         if (instruction instanceof LookupSwitchInsnNode lookup) {
             return choice(step, lookup.keys);

@@ -51,23 +51,15 @@ public final class Lambdas {
         List<Class<?>> interfaces = new ArrayList<>();
         interfaces.add(ClassFiles.load(Type.getReturnType(instruction.desc).getInternalName(), caller));
         List<String> descriptors = new ArrayList<>(List.of(arguments[0].toString()));
-        if (instruction.bsm.getName().equals("altMetafactory")) {
-            int flags = (Integer) arguments[3];
-            int next = 4;
-            if ((flags & LambdaMetafactory.FLAG_SERIALIZABLE) != 0) {
-                interfaces.add(Serializable.class);
-            }
-            if ((flags & LambdaMetafactory.FLAG_MARKERS) != 0) {
-                int count = (Integer) arguments[next++];
-                for (int i = 0; i < count; i++) {
-                    interfaces.add(ClassFiles.load(((Type) arguments[next++]).getInternalName(), caller));
-                }
-            }
-            if ((flags & LambdaMetafactory.FLAG_BRIDGES) != 0) {
-                int count = (Integer) arguments[next++];
-                for (int i = 0; i < count; i++) {
-                    descriptors.add(arguments[next++].toString());
-                }
+        // altMetafactory adds flags, and then marker interfaces and bridges, each after their number
+        if (arguments.length > 3 && ((Integer) arguments[3] & LambdaMetafactory.FLAG_SERIALIZABLE) != 0) {
+            interfaces.add(Serializable.class);
+        }
+        for (int i = 4; i < arguments.length; i++) {
+            if (arguments[i] instanceof Type bridge && bridge.getSort() == Type.METHOD) {
+                descriptors.add(bridge.toString());
+            } else if (arguments[i] instanceof Type marker) {
+                interfaces.add(ClassFiles.load(marker.getInternalName(), caller));
             }
         }
         interfaces.forEach(type -> ClassFiles.above(type).forEach(ClassFiles::initialise));
@@ -109,12 +101,10 @@ public final class Lambdas {
             captured.set(i, primitive(captured.get(i), parameters[i - shift]));
         }
         String name = form.getFunctionalInterfaceMethodName();
-        List<String> descriptors = new ArrayList<>();
-        for (Method method : object.getClass().getDeclaredMethods()) {
-            if (method.getName().equals(name)) {
-                descriptors.add(Type.getMethodDescriptor(method));
-            }
-        }
+        List<String> descriptors = Arrays.stream(object.getClass().getDeclaredMethods())
+                .filter(method -> method.getName().equals(name))
+                .map(Type::getMethodDescriptor)
+                .toList();
         return Optional.of(new Val.Lambda(
                 new Val.Handle(
                         form.getImplMethodKind(),

@@ -41,14 +41,8 @@ final class ArrayAccess {
                     call.with(call.arguments().subList(1, call.arguments().size())), component);
             return Store.allocate(call, Keys.empty(type).with(length, Store.keyed(call, row)));
         }
-        return Store.allocate(
-                call,
-                Keys.empty(type)
-                        .with(
-                                length,
-                                component.isPrimitive()
-                                        ? call.datum(Convert.boxed(Val.integer(0), Type.getType(component)))
-                                        : Datum.Maybe.NULL));
+        Val zero = component.isPrimitive() ? Convert.boxed(Val.integer(0), Type.getType(component)) : Val.Data.NULL;
+        return Store.allocate(call, Keys.empty(type).with(length, call.datum(zero)));
     }
 
     /** Of the array, the length; with an index, the element; with a value too, an assignment. */
@@ -143,13 +137,8 @@ final class ArrayAccess {
                 call,
                 allocate(call.with(List.of(Val.integer(length))), old.origin().type()));
         Keys.Found kept = Keys.find(old, blank.key());
-        return Store.allocate(
-                call,
-                blank.with(
-                        length,
-                        length.equals(old.extent())
-                                ? kept.value()
-                                : Keys.either(kept.has(), kept.value(), blank.value())));
+        Datum value = length.equals(old.extent()) ? kept.value() : Keys.either(kept.has(), kept.value(), blank.value());
+        return Store.allocate(call, blank.with(length, value));
     }
 
     /** {@code System.arraycopy}. */

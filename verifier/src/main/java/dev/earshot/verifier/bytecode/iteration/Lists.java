@@ -58,12 +58,9 @@ final class Lists {
             case "replaceAll/1" -> replaceAll(call, new Streams.Boxing(UnaryOperator.class, call.nonNull(1)), false);
             case "addAll/1" -> append(call, call.nonNull(1));
             case "set/2" -> {
-                Val old = get(call, self, call.term(1, Sort.INT));
-                Store.put(
-                        call,
-                        self,
-                        Keys.index(call.term(1, Sort.INT)),
-                        Store.snapshot(call, Maps.present(call, call.argument(2))));
+                Term index = call.term(1, Sort.INT);
+                Val old = get(call, self, index);
+                Store.put(call, self, Keys.index(index), Store.snapshot(call, Maps.present(call, call.argument(2))));
                 yield old;
             }
             case "remove/1" -> takesIndex ? remove(call, call.term(1, Sort.INT)) : removeElement(call);
@@ -149,13 +146,8 @@ final class Lists {
 
     private static Val cut(Call call, Val self, Term from, Term length) {
         Datum.Keyed list = Store.shallow(call, self);
-        Store.write(
-                call,
-                self,
-                reindexed(
-                        list,
-                        Terms.sub(list.extent(), length),
-                        i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length))));
+        UnaryOperator<Term> oldIndex = i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length));
+        Store.write(call, self, reindexed(list, Terms.sub(list.extent(), length), oldIndex));
         return Val.Poison.WORD;
     }
 

@@ -21,13 +21,8 @@ final class Models {
 
     /** Reads the model of the call's own name. A null argument counts as a failure, as it mostly is in the JDK. */
     static Val of(Call call, Class<?> models) {
-        return call(
-                call,
-                models,
-                call.name(),
-                IntStream.range(0, call.arguments().size())
-                        .mapToObj(call::nonNull)
-                        .toList());
+        IntStream indices = IntStream.range(0, call.arguments().size());
+        return call(call, models, call.name(), indices.mapToObj(call::nonNull).toList());
     }
 
     static Val call(Call call, Class<?> models, String name, List<Val> arguments) {

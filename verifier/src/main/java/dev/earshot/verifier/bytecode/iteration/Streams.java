@@ -100,20 +100,20 @@ final class Streams {
                 yield Sources.view(
                         Iterable.class, now -> Sequences.concat(Sources.runs(now, first), Sources.runs(now, second)));
             }
-            case "range", "rangeClosed" ->
-                new Val.Sequence(
-                        Intervals.of(
-                                        call.term(0, Sort.INT),
-                                        Terms.add(
-                                                call.term(1, Sort.INT),
-                                                Terms.integer(call.name().equals("range") ? 0 : 1)))
-                                .filter(runs -> method.getDeclaringClass() == IntStream.class)
-                                .orElseThrow(
-                                        () -> call.refusal(
-                                                "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())")));
+            case "range", "rangeClosed" -> range(call, method);
             default -> throw Models.unsupported(call);
         };
         return Cursors.open(call, method.getReturnType(), source);
+    }
+
+    private static Val range(Call call, Method method) {
+        Term last = Terms.integer(call.name().equals("range") ? 0 : 1);
+        return new Val.Sequence(
+                Intervals.of(call.term(0, Sort.INT), Terms.add(call.term(1, Sort.INT), last))
+                        .filter(runs -> method.getDeclaringClass() == IntStream.class)
+                        .orElseThrow(
+                                () -> call.refusal(
+                                        "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())")));
     }
 
     /** A method of {@code Collectors}. */

@@ -6,7 +6,6 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.library.Library;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -86,23 +85,14 @@ final class Receivers {
      * @param compared whether objects may be asked whether they equal others, too, and which is less
      */
     static List<Method> calledBack(ClassFiles files, Class<?> type, boolean compared) {
-        List<Method> methods = new ArrayList<>();
-        for (Class<?> above : ClassFiles.above(type)) {
-            boolean isOfOthers = ClassFiles.isOfLibrary(above);
-            if (isOfOthers && !isProcessOrRound(above) && !Modifier.isAbstract(type.getModifiers())) {
-                for (Method named : above.getDeclaredMethods()) {
-                    boolean isCalled = compared ? !TELLING.contains(named.getName()) : !isOfEveryObject(above, named);
-                    if (isCalled && isInherited(named)) {
-                        Method selected = files.selected(type, named);
-                        Class<?> owner = selected.getDeclaringClass();
-                        if (!ClassFiles.isOfLibrary(owner)) {
-                            methods.add(selected);
-                        }
-                    }
-                }
-            }
-        }
-        return methods;
+        return ClassFiles.above(type).stream()
+                .filter(above -> ClassFiles.isOfLibrary(above) && !isProcessOrRound(above))
+                .flatMap(above -> Stream.of(above.getDeclaredMethods()))
+                .filter(named -> isInherited(named) && !Modifier.isAbstract(type.getModifiers()))
+                .filter(named -> !TELLING.contains(named.getName()) && (compared || !isOfEveryObject(named)))
+                .map(named -> files.selected(type, named))
+                .filter(selected -> !ClassFiles.isOfLibrary(selected.getDeclaringClass()))
+                .toList();
     }
 
     /** The {@code equals} and {@code hashCode} that objects of the class have in the code of an author. */
@@ -120,10 +110,8 @@ final class Receivers {
         return !Modifier.isStatic(modifiers) && !Modifier.isPrivate(modifiers) && !Modifier.isFinal(modifiers);
     }
 
-    private static boolean isOfEveryObject(Class<?> above, Method named) {
-        return above == Object.class
-                || above == Comparable.class
-                || TELLING.contains(named.getName())
+    private static boolean isOfEveryObject(Method named) {
+        return List.of(Object.class, Comparable.class).contains(named.getDeclaringClass())
                 || named.getName().equals("equals");
     }
 }

@@ -67,10 +67,7 @@ public final class StackFrame {
     public static StackFrame choose(List<StackFrame> frames, Function<Function<StackFrame, Val>, Val> choice) {
         StackFrame first = frames.get(0);
         StackFrame result = new StackFrame(first.locals.length, Map.of());
-        for (int i = 0; i < first.locals.length; i++) {
-            int slot = i;
-            result.locals[i] = slot(frames, choice, frame -> frame.locals[slot]);
-        }
+        Arrays.setAll(result.locals, i -> slot(frames, choice, frame -> frame.locals[i]));
         for (int i = 0; i < first.stack.size(); i++) {
             int slot = i;
             result.stack.add(slot(frames, choice, frame -> frame.stack.get(slot)));
@@ -78,16 +75,8 @@ public final class StackFrame {
         Set<Object> keys = new LinkedHashSet<>();
         frames.forEach(frame -> keys.addAll(frame.heap.keySet()));
         for (Object key : keys) {
-            result.heap.put(
-                    key,
-                    slot(
-                            frames,
-                            choice,
-                            frame -> frame.heap.getOrDefault(
-                                    key,
-                                    key instanceof Val.Cell || key instanceof Member
-                                            ? Val.Absent.ABSENT
-                                            : Val.Unset.UNSET)));
+            Val missing = key instanceof Val.Cell || key instanceof Member ? Val.Absent.ABSENT : Val.Unset.UNSET;
+            result.heap.put(key, slot(frames, choice, frame -> frame.heap.getOrDefault(key, missing)));
         }
         return result;
     }
@@ -105,11 +94,7 @@ public final class StackFrame {
 
     /** Replaces a value wherever it is. */
     public void replace(Val old, Val by) {
-        for (int i = 0; i < locals.length; i++) {
-            if (locals[i].equals(old)) {
-                locals[i] = by;
-            }
-        }
+        Arrays.setAll(locals, i -> locals[i].equals(old) ? by : locals[i]);
         stack.replaceAll(value -> value.equals(old) ? by : value);
     }
 }
