@@ -34,6 +34,8 @@ final class Goal {
 
     Status status = Status.OPEN;
     List<Lemma.At> support = List.of();
+    /** How often a lemma of its support was given up. */
+    int setbacks;
 
     Goal(int point, int round, Sequent sequent, Optional<Lemma.At> keeps, List<Integer> groups) {
         this.point = point;

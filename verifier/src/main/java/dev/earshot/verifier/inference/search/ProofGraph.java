@@ -105,7 +105,7 @@ final class ProofGraph {
             boolean isOverflow = goal.equals(root) && obligation.kind() == Obligation.Kind.IN_RANGE;
             if (isOverflow
                     ? proveFrom(goal, known(goal, used))
-                    : goal.status == Goal.Status.OPEN ? support(goal, used) : prove(goal)) {
+                    : goal.status == Goal.Status.OPEN ? support(goal, used) : prove(goal, used)) {
                 continue;
             }
             if (goal.keeps.isEmpty()) {
@@ -130,6 +130,7 @@ final class ProofGraph {
 
     private void collect(Goal goal, Set<Lemma.At> used, List<Goal> all) {
         if (!goal.support.stream().allMatch(this::isPlausible)) {
+            goal.setbacks++;
             goal.reopen();
         }
         all.add(goal);
@@ -158,6 +159,10 @@ final class ProofGraph {
     }
 
     private boolean support(Goal goal, Set<Lemma.At> used) {
+        if (!goal.isClaimed() && goal.groups.size() > 1 && goal.setbacks > RETRIES) {
+            // most likely it is true of the first group only, and no run has shown that
+            return false;
+        }
         List<Lemma.At> known = known(goal, used);
         List<Lemma.At> free = known.stream()
                 .filter(each -> proved.contains(each)
@@ -236,15 +241,18 @@ final class ProofGraph {
     }
 
     /** Whether the goal is proved now, or open for another attempt. */
-    private boolean prove(Goal goal) {
-
-        // in a small group every number is bounded, whatever the lemmas say
+    private boolean prove(Goal goal, Set<Lemma.At> used) {
+        // In a small group every number is bounded, whatever the lemmas say. And a property that they imply there may
+        // spare the prover an argument that it cannot find.
+        Stream<Lemma.At> claimed = known(goal, used).stream()
+                .filter(it -> it.lemma().property.isPresent() && !Statements.speaksOfStart(it.term()));
         if (proveFrom(
-                goal, basics(goal.round).stream().filter(Lemma.At::isBound).toList())) {
+                goal,
+                Stream.concat(basics(goal.round).stream().filter(Lemma.At::isBound), claimed)
+                        .toList())) {
             return true;
         }
         boolean hasLearned = induction.failsInLargerGroup(goal);
-
         if (!hasLearned && goal.isClaimed() && goal.unhelpful.size() < RETRIES) {
             hasLearned = goal.support.stream()
                     .map(Lemma.At::lemma)
