@@ -71,7 +71,7 @@ class InferenceTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(strings = {"Paxos"})
+    @ValueSource(strings = {"Paxos", "ViewChange"})
     void enough_invariants_of_paxos_are_found(String name) {
         enough_invariants_are_found(name);
     }

@@ -70,6 +70,9 @@ final class Conjectures {
 
     private final List<Test> leaders = new ArrayList<>();
 
+    /** What the code tests of the phase alone, as in a first ballot that needs no promises. */
+    private final List<Test> times = new ArrayList<>();
+
     /** The processes q among which may be counted: all, the honest ones, or a subgroup. */
     private final List<Test> ranges = new ArrayList<>(List.of(Test.ALWAYS));
 
@@ -90,6 +93,8 @@ final class Conjectures {
                 conditions.add(Test.of(test));
             } else if (!isOfState && test.free().equals(Set.of(Q)) && read.contains(Function.POSITION)) {
                 ranges.addAll(List.of(Test.of(test), Test.of(test).not()));
+            } else if (test.free().isEmpty() && read.contains(Vocabulary.PHASE)) {
+                times.addAll(List.of(Test.of(test), Test.of(test).not()));
             }
         }
         if (system.speaksOf(Vocabulary.ALIVE)) {
@@ -156,6 +161,7 @@ final class Conjectures {
         }
         for (Test condition : conditions) {
             leaders.forEach(leader -> implies(List.of(condition), leader));
+            times.forEach(time -> implies(List.of(condition), time));
             for (Test other : conditions) {
                 implies(List.of(condition), other);
                 leaders.forEach(leader -> implies(List.of(condition, leader.ofQ()), other.ofQ()));
@@ -208,9 +214,27 @@ final class Conjectures {
         // a sender without a value has a key too, which must not win either
         for (Term exists : parts.guard(of(chosen, P)).operands(Operator.AND)) {
             conditions.stream().filter(it -> it.term().equals(exists)).forEach(holds -> {
-                quorums(List.of(condition.ofQ(), present(value, Q), holds.not()), later);
+                List<Test> lacks = List.of(condition.ofQ(), present(value, Q), holds.not());
+                quorums(lacks, later);
+                ties(lacks, later, same(key, P, key, Q), holds.ofQ());
+                conditionsOf(chosen).forEach(its -> implies(List.of(condition.ofQ(), present(value, Q), its), holds));
                 implies(List.of(holds.not(), holds.ofQ()), later);
             });
+        }
+    }
+
+    /** A quorum has a later key, or the same key and what breaks the tie. */
+    private void ties(List<Test> premises, Test later, Test equal, Test wins) {
+        int[] tests = Stream.of(later, equal, wins)
+                .mapToInt(it -> grammar.literal(it.term(), it.isNegated(), false))
+                .toArray();
+        if (IntStream.of(tests).allMatch(it -> it >= 0)) {
+            for (Term threshold : grammar.landmarks.ofSenders.keySet()) {
+                add(
+                        premises,
+                        IntStream.empty(),
+                        new Clause.Quorum(grammar.thresholds.indexOf(threshold), tests[0], tests[1], tests[2]));
+            }
         }
     }
 
