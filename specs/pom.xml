@@ -24,6 +24,8 @@
         <executions>
           <execution>
             <goals><goal>test-jar</goal></goals>
+            <!-- Maven resolves this jar for other modules even with maven.test.skip, so it is made then too, if empty -->
+            <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>

@@ -52,6 +52,8 @@
           <execution>
             <!-- the reference explorer, for the tests of the protocols and for benchmarks -->
             <goals><goal>test-jar</goal></goals>
+            <!-- Maven resolves this jar for other modules even with maven.test.skip, so it is made then too, if empty -->
+            <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>

@@ -137,7 +137,7 @@ class LauncherTest {
         assertThat(first.exit()).isEqualTo(7);
         assertThat(next.text()).isEqualTo(ran("list"));
         assertThat(Files.readString(folder.resolve("mvn.calls")))
-                .isEqualTo("-B -DskipTests -Dmaven.javadoc.skip -pl cli -am package\n");
+                .isEqualTo("-B -Dmaven.test.skip -Dmaven.javadoc.skip -pl cli -am package\n");
     }
 
     @Test
@@ -215,7 +215,8 @@ class LauncherTest {
 
         assertThat(launched.text())
                 .isEqualTo(BUILDING + "[ERROR] no\nerror: the build failed, see above; the same by hand, in '" + clone
-                        + "': " + folder.resolve("mvn") + " -DskipTests -Dmaven.javadoc.skip -pl cli -am package\n");
+                        + "': " + folder.resolve("mvn")
+                        + " -Dmaven.test.skip -Dmaven.javadoc.skip -pl cli -am package\n");
         assertThat(launched.exit()).isEqualTo(3);
         assertThat(clone.resolve("cli/target/earshot.built")).doesNotExist();
         assertThat(clone.resolve("cli/target/earshot.lock")).doesNotExist();
