@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** Decides which column of a table holds the delays, and refuses a table in which several might. */
 final class ColumnChoice {
-    private static final Pattern DELAY = Pattern.compile(
+    static final Pattern DELAY = Pattern.compile(
             "\\b(s?rtts?|latenc(y|ies|e|ia)|latenz|lat(?= ?[mun]?s\\b)|delays?|owd|ping|round ?trips?|one ?way|laufzeit)\\b");
     private static final Pattern DURATION = Pattern.compile("\\b(time|duration|elapsed|values?|took)\\b");
     private static final Pattern DURATION_ONLY =
@@ -73,7 +73,9 @@ final class ColumnChoice {
                 .filter(cell ->
                         !cell.contains(".") && DELAY.matcher(Names.words(cell)).find())
                 .count();
-        boolean report = called > 0 && called < rows && !Percentiles.mayLabel(columns, 0);
+        // Metrics refuses a table whose labels repeat, and names them
+        boolean repeats = Set.copyOf(columns.cells(0)).size() < rows && !hasUnit(column);
+        boolean report = called > 0 && called < rows && !repeats && !Percentiles.mayLabel(columns, 0);
         boolean route = column > 1
                 && columns.names().isEmpty()
                 && columns.table().separator() == Separator.BLANKS

@@ -24,6 +24,7 @@ final class ListReader {
     private final Scale scale;
     private final Options options;
     private final boolean isColumnGiven;
+    private final Metrics metrics;
     private long missing;
 
     private ListReader(Columns columns, int column, Options options) {
@@ -32,16 +33,27 @@ final class ListReader {
         this.column = column;
         this.options = options;
         this.scale = scale(columns, column, options);
+        this.metrics = new Metrics(columns, column, options);
         this.isColumnGiven = options.column().isPresent();
     }
 
     static DelayFile.Reading read(TextFile file, List<String> head, Options options) {
         Optional<DelayFile.Reading> spectrum = Percentiles.ofHdrHistogram(file, head, options);
         if (spectrum.isPresent()) {
-            return spectrum.get();
+            return ofPercentiles(spectrum.get(), options);
         }
         Columns columns = new Columns(options.table(file, head), options);
-        return Percentiles.of(columns, options).orElseGet(() -> read(columns, options));
+        return Percentiles.of(columns, options)
+                .map(reading -> ofPercentiles(reading, options))
+                .orElseGet(() -> read(columns, options));
+    }
+
+    private static DelayFile.Reading ofPercentiles(DelayFile.Reading reading, Options options) {
+        if (options.metric().isPresent()) {
+            throw new IllegalArgumentException(
+                    options.file() + " has percentiles, which the option 'metric' cannot choose");
+        }
+        return reading;
     }
 
     /** The scale of a column, with the unit that its name or the title states. */
@@ -117,7 +129,7 @@ final class ListReader {
         int width = isColumnGiven || !columns.names().isEmpty() ? columns.width() : narrowest();
         int allowed = columns.names().size() > 1 ? columns.names().size() : width;
         table.forEachWhile(row -> {
-            if (row.line() >= first && !row.isComment() && !isRepeatedHeader(row)) {
+            if (row.line() >= first && !row.isComment() && !isRepeatedHeader(row) && metrics.admits(row)) {
                 check(row, allowed);
                 if (Numbers.isMissing(row.cell(column))) {
                     missing++;
@@ -127,6 +139,7 @@ final class ListReader {
             }
             return true;
         });
+        metrics.requireOne();
     }
 
     /** Without a header, commas or blanks within numbers show as rows that are wider than others. */
@@ -193,6 +206,6 @@ final class ListReader {
         return Names.count(count, "delay") + (named ? " in column " + columns.label(column) : "") + weighting + ", "
                 + scale.summary()
                 + (missing == 0 ? "" : "; " + Names.count(missing, "row") + " without a value left out")
-                + scale.hint();
+                + metrics.remark() + scale.hint();
     }
 }

@@ -20,6 +20,7 @@ final class MatrixLayout {
 
     private final Table table;
     private final Options options;
+    private final List<String> head;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> labels = new ArrayList<>();
     private List<Row> above = List.of();
@@ -30,7 +31,8 @@ final class MatrixLayout {
     MatrixLayout(Table table, Options options) {
         this.table = table;
         this.options = options;
-        split(table.rows());
+        this.head = Table.head(table.file(), 0);
+        split(withoutBorder(table.rows()));
         if (hasZeroDiagonal()) {
             width = rows.get(0).width();
         } else {
@@ -137,6 +139,17 @@ final class MatrixLayout {
         return table.separator() == Separator.BLANKS;
     }
 
+    /** Drops the empty cell before the first bar of a Markdown table. */
+    private List<Row> withoutBorder(List<Row> all) {
+        boolean bordered =
+                table.separator() == Separator.BAR && head.stream().anyMatch(line -> line.matches(" *\\|[ :]*---.*"));
+        return all.stream()
+                .map(row -> bordered && row.cell(0).isEmpty()
+                        ? new Row(row.line(), row.cells().subList(1, row.width()))
+                        : row)
+                .toList();
+    }
+
     private void split(List<Row> all) {
         int first = (int) all.stream().takeWhile(row -> !hasDelays(row)).count();
         if (first == all.size()) {
@@ -187,13 +200,22 @@ final class MatrixLayout {
 
     /** A row with fewer than two numbers right above one that ends or has a gap where a triangle or a diagonal has. */
     private static boolean isTipOfTriangle(Row row, Row next) {
-        int label = Numbers.isText(next.cell(0)) ? 1 : 0;
+        int label = isWord(next.cell(0)) && isWord(row.cell(0)) ? 1 : 0;
         return !row.isComment()
                 && row.line() + 1 == next.line()
-                && Numbers.isText(row.cell(0)) == (label == 1)
+                && (label == 1 || !(Numbers.isText(row.cell(0)) || Numbers.isText(next.cell(0))))
                 && row.cells().stream().skip(1).noneMatch(Numbers::isText)
                 && next.cells().stream().skip(label + 2L).allMatch(Numbers::isMissing)
                 && numbers(row) < numbers(next);
+    }
+
+    private static boolean isWord(String cell) {
+        return Numbers.isText(cell) || cell.matches("\\p{L}+");
+    }
+
+    /** A word such as x or NA marks a missing delay, unless the header names a place so. */
+    private boolean isName(String cell) {
+        return Numbers.isText(cell) || (isWord(cell) && header.contains(cell));
     }
 
     /** Words below the table. A label alone is the last row of an upper triangle if the row before has one number. */
@@ -261,6 +283,14 @@ final class MatrixLayout {
                 && options.size().isEmpty()) {
             columns++;
         }
+        if (columns > 1
+                && column(columns - 1).stream().allMatch(String::isEmpty)
+                && columns <= header.size()
+                && header.get(columns - 1).equals(rows.get(0).cell(columns - 2))
+                && isName(header.get(columns - 1))) {
+            // the first column of an upper triangle
+            columns--;
+        }
         if (columns > 0 && !column(columns - 1).stream().allMatch(String::isEmpty)) {
             column(columns - 1).forEach(label -> labels.add(label.replaceFirst("(?i)^from[ _](?=.)", "")));
         }
@@ -272,6 +302,83 @@ final class MatrixLayout {
         // the last column of a lower triangle is empty if the diagonal is
         boolean emptyColumn = size - columns == rows.size() - 1 && numbers(rows.get(0)) == 0;
         width = size - columns + (emptyColumn ? 1 : 0);
+        if (options.size().isEmpty()) {
+            completeLowerTriangle(columns);
+            completeUpperTriangle(columns);
+        }
+    }
+
+    /** A lower triangle without its diagonal has no delay in its first row, so files leave that row empty or out. */
+    private void completeLowerTriangle(int margin) {
+        int size = rows.size();
+        if (!IntStream.range(0, size).allMatch(i -> rows.get(i).width() == i + 1 && delay(i, i) > 0)) {
+            return;
+        }
+        boolean noDiagonal = IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i, i - 1));
+        int second = labels.isEmpty() ? -1 : header.indexOf(labels.get(0));
+        if (second > 0 && (isBlanks() ? header.size() == size || noDiagonal : second == margin + 1)) {
+            labels.add(0, header.get(second - 1));
+            header = Stream.concat(Stream.of(second > 1 ? header.get(0) : ""), labels.stream())
+                    .toList();
+        } else if (!labels.isEmpty()
+                || !(header.isEmpty()
+                        ? noDiagonal || isEmptyRow(rows.get(0).line() - 1, margin + size)
+                        : header.size() == margin + size + 1)) {
+            return;
+        }
+        rows.add(0, new Row(rows.get(0).line(), List.of()));
+        width = size + 1;
+    }
+
+    /** An upper one lacks its last row, and its empty first column may be missing or have been taken for a margin. */
+    private void completeUpperTriangle(int margin) {
+        int size = rows.size();
+        int gap = width - size;
+        if (gap < 0
+                || gap > 1
+                || !IntStream.range(0, size)
+                        .allMatch(i -> delay(i, i + gap) > 0
+                                && rows.get(i).cells().stream()
+                                        .limit((long) i + gap)
+                                        .allMatch(Numbers::isMissing))) {
+            return;
+        }
+        // by the triangle inequality, one of two links on the edge is at least half as long as the link that spans both
+        boolean noDiagonal = IntStream.range(1, size).anyMatch(i -> 2 * edge(i) >= delay(i - 1, i))
+                || size == 1
+                || (margin == 1 && isEmptyRow(rows.get(size - 1).line() + 1, size));
+        if (!labels.isEmpty()
+                && header.size() == margin + width
+                && header.get(header.size() - 2).equals(labels.get(size - 1))) {
+            labels.add(header.get(header.size() - 1));
+            header = Stream.concat(Stream.of(header.get(0)), labels.stream()).toList();
+        } else if (!labels.isEmpty()
+                || !(header.isEmpty()
+                        ? gap == 1 || (margin > 0 && noDiagonal)
+                        : header.stream().filter(this::isName).count() == size + 1)) {
+            return;
+        }
+        rows.replaceAll(row -> new Row(
+                row.line(),
+                Stream.concat(Stream.of(""), row.cells().stream().skip(gap)).toList()));
+        rows.add(new Row(rows.get(size - 1).line(), List.of()));
+        width = size + 1;
+    }
+
+    /** The larger of two neighbours on the edge of a triangle. On a diagonal, it is less than the delay beside them. */
+    private double edge(int row) {
+        return Math.max(delay(row - 1, row - 1), delay(row, row));
+    }
+
+    private double delay(int row, int column) {
+        return Numbers.estimate(rows.get(row).cell(column));
+    }
+
+    /** Whether the line has nothing but at least so many separators. */
+    private boolean isEmptyRow(long line, int separators) {
+        return line > 0
+                && line <= head.size()
+                && head.get((int) line - 1).replaceAll("[ \"]", "").matches("[,;|\t]{" + separators + ",}");
     }
 
     /**
@@ -281,10 +388,10 @@ final class MatrixLayout {
      */
     private boolean isLabelColumn(int index, int spare) {
         List<String> cells = column(index);
-        return 2 * cells.stream().filter(Numbers::isText).count() > cells.size()
-                || ((spare > 0 || column(index + 1).stream().allMatch(Numbers::isText))
+        return 2 * cells.stream().filter(this::isName).count() > cells.size()
+                || ((spare > 0 || column(index + 1).stream().allMatch(this::isName))
                         && cells.stream().allMatch(String::isEmpty))
-                || (spare > 1 && column(index + 1).stream().allMatch(Numbers::isText));
+                || (spare > 1 && column(index + 1).stream().allMatch(this::isName));
     }
 
     /** Words after the delays are remarks, unless the header has them too. */

@@ -42,9 +42,11 @@ final class MatrixReader {
     }
 
     private Matrix read() {
-        if (options.column().isPresent()) {
-            throw new IllegalArgumentException("the option 'column' is for a table with columns from and to; choose"
-                    + " among the places of " + options.file() + " with the option 'places'");
+        if (options.column().isPresent() || options.metric().isPresent()) {
+            throw new IllegalArgumentException(
+                    "the option '" + (options.column().isPresent() ? "column" : "metric")
+                            + "' is for a table with columns from and to; choose" + " among the places of "
+                            + options.file() + " with the option 'places'");
         }
         int[] columnOf = columnOfEachRow();
         int[] kept = IntStream.range(0, columnOf.length)
@@ -129,7 +131,8 @@ final class MatrixReader {
             if (row.width() < width && !emptyDiagonal && !(chosen && table.separator() != Separator.BLANKS)) {
                 throw new IllegalArgumentException(table.where(row) + " has " + Names.count(row.width(), "number")
                         + "; there is one for each of p0 to p" + (width - 1)
-                        + (labels.isEmpty() ? "" : ", unless the option 'places' chooses among them"));
+                        + (labels.isEmpty() ? "" : ", unless the option 'places' chooses among them")
+                        + (i == 0 && row.width() == 1 ? "; if this is a triangle, write 0 on its diagonal" : ""));
             }
         }
     }

@@ -41,6 +41,7 @@ final class Options {
         UNIT("unit ms", true, true),
         COLUMN("column NAME", true, true),
         WEIGHTS("weights NAME", true, false),
+        METRIC("metric NAME", true, true),
         HOST("host NAME", true, false),
         PLACES("places NAMES", false, true),
         SIGMA("sigma 0.3", false, true),
@@ -199,6 +200,10 @@ final class Options {
 
     Optional<String> weights() {
         return unquoted(Name.WEIGHTS);
+    }
+
+    Optional<String> metric() {
+        return unquoted(Name.METRIC);
     }
 
     Optional<String> host() {

@@ -81,13 +81,18 @@ final class PairList {
                         .noneMatch(column -> Percentiles.namesRanks(columns.name(column))
                                 || Percentiles.mayLabel(columns, column)
                                 || columns.cells(column).stream().anyMatch(ListReader.STATISTIC.asMatchPredicate()));
+        Metrics metrics = new Metrics(columns, delays, options);
         long first = columns.body().get(0).line();
         columns.table().forEachWhile(row -> {
-            if (row.line() >= first && !row.isComment() && !row.cells().equals(columns.names())) {
+            if (row.line() >= first
+                    && !row.isComment()
+                    && !row.cells().equals(columns.names())
+                    && metrics.admits(row)) {
                 add(row, new Pair(place(row.cell(from)), place(row.cell(to))), delays, columns);
             }
             return true;
         });
+        metrics.requireOne();
         boolean oneDirection = cells.keySet().stream()
                 .noneMatch(pair -> pair.from() != pair.to() && cells.containsKey(new Pair(pair.to(), pair.from())));
         List<String> ordered = inOrder();

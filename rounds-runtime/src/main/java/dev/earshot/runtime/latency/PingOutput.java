@@ -27,9 +27,12 @@ final class PingOutput {
 
     private static final String TIME = "([0-9]+(?:[.,][0-9]+)?)";
 
-    /** The word for "time" depends on the language; the host is the last word before the fields. */
+    private static final String UNIT = "[nuµμm]?s(?:ecs?)?|min";
+
+    /** The host is the last word before the fields. Before ms, the word for "time" may be of any language. */
     private static final Pattern REPLY = Pattern.compile("(?<!\\S)(?:(\\S+) \\()?([^\\s(]+?)\\)?[ \u00A0]?[:,] "
-            + "(?:[^\\s=]+=[0-9]+ ){0,6}[^\\s=<]+([=<])" + TIME + " ?ms\\b");
+            + "(?:[^\\s=]+=[0-9]+ ){0,6}(?:(?i:time|rtt|zeit|temps|tiempo)|[^\\s=<]+(?=.[0-9.,]+ ?ms))([=<])"
+            + TIME + " ?(" + UNIT + ")\\b");
 
     /** In every language and code page, the time is the last field of a reply, or the last before its TTL. */
     private static final Pattern LAST_FIELD =
@@ -53,7 +56,7 @@ final class PingOutput {
                         host,
                         reply.group(3).equals("<"),
                         reply.group(4),
-                        "ms"));
+                        reply.group(5)));
             }
             Matcher field = LAST_FIELD.matcher(line);
             if (!OF_PACKET.matcher(line).find() || !address.find() || !field.find()) {
@@ -75,7 +78,9 @@ final class PingOutput {
     private static final Pattern BESIDE_SERIES = Pattern.compile(
             "ICMP .*|.* : duplicate for .*|[0-9.]+ (targets|alive|unreachable|unknown addresses|timeouts .*|(other )?ICMP .*|(ms|sec) \\(.*)");
     private static final Pattern PERCENTILE = Pattern.compile("([pP][5-9][0-9][0-9.]*|[0-9.]+%) .*");
-    private static final Pattern ANY_TIME = Pattern.compile("\\p{L}[=<][0-9][0-9.,]* ?ms|[=<].*[=<].* TTL=[0-9]");
+    private static final Pattern ANY_TIME = Pattern.compile(
+            "\\p{L}(?<!timeout|interval)[=<] ?[0-9][0-9.,]* ?(?:" + UNIT + ")\\b|[=<].*[=<].* TTL=[0-9]");
+    private static final Pattern OF_PROBE = Pattern.compile("(?i)(seq|request|time|rtt)[=<]");
     private static final Pattern TOTALS =
             Pattern.compile("(?<![0-9.])([0-9]{1,9}) [^0-9,=]+, [^0-9,=]*([0-9]{1,9}) [^=]*%");
     private static final Pattern WINDOWS_TOTALS = Pattern.compile(
@@ -94,6 +99,15 @@ final class PingOutput {
     private long lost;
     private long unanswered;
     private long belowResolution;
+    private long duplicates;
+
+    /** The lines that were not understood, apart from a heading. */
+    private long unread;
+
+    /** Those of them that stand before a further reply or have the fields of one, and so are no closing statistics. */
+    private long leftOut;
+
+    private long firstUnread;
 
     private PingOutput(TextFile file, Options options) {
         this.options = options;
@@ -124,7 +138,9 @@ final class PingOutput {
     }
 
     static DelayFile.Reading read(TextFile file, Options options) {
-        if (options.column().isPresent() || options.weights().isPresent()) {
+        if (options.column().isPresent()
+                || options.weights().isPresent()
+                || options.metric().isPresent()) {
             throw new IllegalArgumentException(
                     file.name() + " is the output of ping or fping, which has no columns; the option 'host' chooses");
         } else if (options.unit().filter(Unit::isScaled).isPresent()
@@ -147,13 +163,18 @@ final class PingOutput {
     }
 
     private void add(String text) {
-        if (text.contains("(DUP!)") || text.startsWith("#") || addSeries(text)) {
+        if (text.contains("(DUP!)") || text.contains(" : duplicate for ")) {
+            duplicates++;
+            return;
+        } else if (text.isEmpty() || text.startsWith("#") || addSeries(text)) {
             return;
         } else if (text.length() > MAX_LINE) {
             throw new IllegalArgumentException(options.file() + ":" + line + " is not a line of ping or fping");
         }
         if (!addProbe(PROBE.matcher(text)) && !addProbe(ALIVE.matcher(text)) && !addReply(text)) {
             countLosses(text);
+        } else {
+            leftOut = unread;
         }
     }
 
@@ -205,6 +226,9 @@ final class PingOutput {
         } else if (ANY_TIME.matcher(text).results().count() % SUMMARY_TIMES != 0) {
             throw new IllegalArgumentException(options.file() + ":" + line + " has a time, but not as ping prints it;"
                     + " remove the line, or put the times in a table");
+        } else if (!hosts.isEmpty() || OF_PROBE.matcher(text).find()) {
+            firstUnread = unread++ == 0 ? line : firstUnread;
+            leftOut = OF_PROBE.matcher(text).find() ? unread : leftOut;
         }
     }
 
@@ -251,6 +275,11 @@ final class PingOutput {
                         + (belowResolution == 0
                                 ? ""
                                 : "; " + belowResolution + " with only an upper bound taken as half of it")
-                        + (missing == 0 ? "" : "; " + missing + " lost and left out, which 'loss' can model"));
+                        + (missing == 0 ? "" : "; " + missing + " lost and left out, which 'loss' can model")
+                        + (duplicates == 0 ? "" : "; " + Names.count(duplicates, "duplicate") + " left out")
+                        + (leftOut == 0
+                                ? ""
+                                : "; " + Names.count(leftOut, "other line") + " left out, from line " + firstUnread
+                                        + " on"));
     }
 }

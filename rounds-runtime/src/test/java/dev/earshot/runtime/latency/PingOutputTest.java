@@ -43,7 +43,7 @@ class PingOutputTest {
         assertThat(Saved.shares(reading)).containsOnlyKeys(2.0, 4.0);
         assertThat(reading.summary())
                 .isEqualTo("2 pings of h, round trips halved to one way, 2 to 4 ms; 1 lost and left out, which 'loss'"
-                        + " can model");
+                        + " can model" + (text.contains("DUP") ? "; 1 duplicate left out" : ""));
     }
 
     @Test
