@@ -45,7 +45,7 @@ public final class ClosedForms {
     private final Map<Function, Term> increments = new HashMap<>();
     private final Map<List<Recurrence>, Optional<Selection>> selections = new LinkedHashMap<>();
 
-    /** Solves them for iterations of which {@code survived} holds. No code runs after any other, since it throws. */
+    /** Finds closed forms for the recurrences, assuming {@code survived}: that the iteration does not throw. */
     public ClosedForms(Domain domain, List<Recurrence> recurrences, Term survived, Picks picks) {
         this.survived = survived;
         this.domain = domain;
