@@ -38,6 +38,14 @@ import java.util.function.UnaryOperator;
  * Backs up and inspects logs, and makes a new group from a backup or a survivor. All methods block, so no callback of a
  * log may call them. They throw {@link RefusedException} if a file or folder does not do, and {@link LogException} if
  * the log does not answer.
+ *
+ * <p>This backs up a running log, and checks the file:
+ *
+ * <pre>{@code
+ * Path backup = folder.resolve("counter.backup");
+ * LogAdmin.backup(log, backup);
+ * boolean isSound = LogAdmin.check(backup).isSound();
+ * }</pre>
  */
 public final class LogAdmin {
     private static final int MOST_READINGS = 3;
@@ -87,7 +95,7 @@ public final class LogAdmin {
         return new LogAdmin(settings, Names.addresses(group), group.journal());
     }
 
-    /** The same for a new group with this {@code host:port} of each member. The builder needs a directory. */
+    /** For a new group with this {@code host:port} of each member. The builder needs a directory. */
     public static LogAdmin of(LogHost.Builder settings, Map<String, String> addresses) {
         return new LogAdmin(settings, LogHost.Builder.checked(addresses), Optional.empty());
     }
@@ -107,7 +115,7 @@ public final class LogAdmin {
         }
     }
 
-    /** The same at a member. */
+    /** Saves a running log through one of its members, as {@link #backup(LogClient, Path)} does through a client. */
     @SuppressWarnings("FutureReturnValueIgnored")
     public static Report backup(ReplicatedLog<?> log, Path file) {
         Loop.refuseToWait();

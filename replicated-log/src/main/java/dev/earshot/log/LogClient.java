@@ -35,6 +35,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe. A client has one thread, which completes its futures and must not be blocked. Futures fail with a
  * {@link LogException}.
+ *
+ * <p>This appends to the log "counter" of the members in a group file:
+ *
+ * <pre>{@code
+ * try (LogClient client = LogClient.connect(GroupConfig.read(file), "counter")) {
+ *     byte[] answer = client.append(new byte[] {3}).join().value();
+ *     System.out.println(answer[0]);
+ * }
+ * }</pre>
  */
 public final class LogClient implements AutoCloseable {
     private static final byte[] EMPTY = {};

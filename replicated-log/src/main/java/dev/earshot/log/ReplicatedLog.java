@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures complete on the host's thread, and fail with a {@link LogException}. A callback there may append and read,
  * but must not block: {@code join} and {@code get} throw instead. Cancelling a future does not withdraw its command.
  *
+ * <p>With the counter of {@link StateMachine}:
+ *
+ * <pre>{@code
+ * log.append(new byte[] {2}).join();
+ * long total = log.read(Read.LINEARIZABLE, counter -> counter.sum).join().value();
+ * }</pre>
+ *
  * @param <S> the state machine
  */
 public final class ReplicatedLog<S extends StateMachine> implements AutoCloseable {

@@ -9,6 +9,28 @@ import java.io.OutputStream;
  *
  * <p>It must be deterministic: no clock, no randomness, no order of a hash table that differs between JVMs. An exception
  * from any method but {@link #query} stops the log at this member, so answer a bad command with an error of your own.
+ *
+ * <p>This counter adds up the first bytes of its commands:
+ *
+ * <pre>{@code
+ * final class Counter implements StateMachine {
+ *     long sum;
+ *
+ *     public byte[] apply(byte[] command) {
+ *         sum += command[0];
+ *         return command;
+ *     }
+ *
+ *     public Snapshot snapshot() {
+ *         long captured = sum;
+ *         return out -> new DataOutputStream(out).writeLong(captured);
+ *     }
+ *
+ *     public void restore(InputStream in) throws IOException {
+ *         sum = new DataInputStream(in).readLong();
+ *     }
+ * }
+ * }</pre>
  */
 public interface StateMachine {
     /** Applies a command and returns its answer. Neither array may be changed afterwards. */

@@ -6,6 +6,12 @@ import org.jspecify.annotations.NullMarked;
  * The voting argument that LastVoting, Paxos and their variants share, as invariants.
  *
  * <p>They are proved like any others, so a wrong argument here can lose a proof, but cannot give one.
+ *
+ * <p>For a process that last voted for {@code x} in ballot {@code ts}, and decides on a majority:
+ *
+ * <pre>{@code
+ * Ballots.claim(spec, p -> p.x, p -> p.ts, p -> p.proposes, p -> p.proposal, (p, k) -> 2 * k > p.n());
+ * }</pre>
  */
 @NullMarked
 public final class Ballots {

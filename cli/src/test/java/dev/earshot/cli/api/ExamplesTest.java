@@ -3,11 +3,19 @@ package dev.earshot.cli.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
+import com.typesafe.config.ConfigFactory;
 import dev.earshot.log.LocalGroup;
+import dev.earshot.log.LogAdmin;
+import dev.earshot.log.LogClient;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
+import dev.earshot.log.Result;
 import dev.earshot.log.StateMachine;
+import dev.earshot.log.typed.LogBehavior;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.protocols.consensus.OneThirdRule;
@@ -20,12 +28,15 @@ import dev.earshot.runtime.client.Client;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.monitor.RunFacts;
+import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.runtime.typed.MemberBehavior;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.HeardOfSets;
@@ -73,17 +84,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every example in the Javadoc of the API stands in this file, where it is compiled and run. */
+/** Every example in the Javadoc of the API is compiled and run: in this file, or in an example of the manual. */
 class ExamplesTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code\\n(.*?)\\* }</pre>");
-    private static final String COMPILED =
-            compact(Source.read(Source.ROOT.resolve("cli/src/test/java/dev/earshot/cli/api/ExamplesTest.java")));
+    private static final List<String> COMPILED = Stream.of(
+                    "cli/src/test/java/dev/earshot/cli/api/ExamplesTest.java",
+                    "docs/examples/BallotVote.java",
+                    "docs/sequences/Auction.java")
+            .map(file -> compact(Source.read(Source.ROOT.resolve(file))))
+            .toList();
 
     @TempDir
     Path folder;
 
     @Test
-    void every_example_in_javadoc_stands_in_this_file() {
+    void every_example_in_javadoc_stands_in_a_compiled_file() {
         assertThat(Source.api())
                 .allSatisfy(source -> assertThat(uncompiled(source.text()))
                         .as("examples of %s", source.name())
@@ -114,12 +129,14 @@ class ExamplesTest {
         return EXAMPLE.matcher(source)
                 .results()
                 .map(example -> example.group(1).replaceAll("(?m)^ *\\*", ""))
-                .filter(example -> !COMPILED.contains(compact(example)))
+                .filter(example -> COMPILED.stream()
+                        .noneMatch(file ->
+                                Stream.of(example.split("// \\.{3}")).allMatch(part -> file.contains(compact(part)))))
                 .toList();
     }
 
     private static String compact(String code) {
-        return code.replaceAll("\\s", "");
+        return code.replaceAll("\\s|@Override", "");
     }
 
     public static final class HalfRule extends DecidingProcess<Integer, Integer> {
@@ -342,7 +359,75 @@ class ExamplesTest {
 
         try (host) {
             assertThat(log.append(new byte[] {5}).join().index()).isEqualTo(1);
+            try (LogClient client = LogClient.connect(GroupConfig.read(file), "counter")) {
+                byte[] answer = client.append(new byte[] {3}).join().value();
+                System.out.println(answer[0]);
+            }
+            log.append(new byte[] {2}).join();
+            long total =
+                    log.read(Read.LINEARIZABLE, counter -> counter.sum).join().value();
+            Path backup = folder.resolve("counter.backup");
+            LogAdmin.backup(log, backup);
+            boolean isSound = LogAdmin.check(backup).isSound();
+
+            assertThat(total).isEqualTo(10);
+            assertThat(isSound).isTrue();
         }
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_member_and_a_log_answer_as_actors() {
+        ActorTestKit kit = ActorTestKit.create(
+                ConfigFactory.parseString(
+                        "earshot.member.journal = none, akka.actor.testkit.typed { default-timeout = 2m, system-shutdown-default = 2m }"));
+        try (LocalGroup group = LocalGroup.of(1)) {
+            ReplicatedLog<Counter> log = group.open("counter", Counter::new).get(0);
+            var decisions = kit.<StatusReply<Decision<String>>>createTestProbe();
+            var answers = kit.<StatusReply<Result<byte[]>>>createTestProbe();
+            var replyTo = decisions.ref();
+            var answerTo = answers.ref();
+            int n = 1;
+            int process = 0;
+
+            kit.spawn(Behaviors.setup(context -> {
+                var behavior = MemberBehavior.of(LastVoting<String>::new)
+                        .values(String.class)
+                        .sharingProposals()
+                        .create("orders", n, process);
+                var member = context.spawn(behavior, "orders", MemberBehavior.props());
+                member.tell(new MemberBehavior.Propose<>(1, "tea", replyTo));
+                var counter = context.spawn(LogBehavior.create(log), "counter", LogBehavior.props());
+                counter.tell(new LogBehavior.Append<>(new byte[] {5}, answerTo));
+                return Behaviors.empty();
+            }));
+
+            assertThat(decisions
+                            .receiveMessage(Duration.ofMinutes(2))
+                            .getValue()
+                            .value())
+                    .isEqualTo("tea");
+            assertThat(answers.receiveMessage(Duration.ofMinutes(2)).getValue().index())
+                    .isEqualTo(1);
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+
+    @Test
+    void a_synchroniser_closes_rounds() {
+        TimeoutPolicy timeouts = TimeoutPolicy.backoff(Duration.ofMillis(20), 2, Duration.ofSeconds(1));
+        Synchroniser patient = progress -> () -> progress.hasEnough() || progress.hasTimedOut();
+        RoundPolicy policy = RoundPolicy.of(timeouts).withSynchroniser(context -> patient);
+        var protocol = Protocol.of(LastVoting<Integer>::new);
+        var simulation = new Simulation<>(protocol, 3, policy, Faults.seeded(7), 0);
+
+        var episode = Episode.start(simulation, protocol, 1, List.of(3, 1, 2));
+        while (!episode.isOver() && simulation.advance(Duration.ofMinutes(1).toNanos())) {
+            // one event at a time
+        }
+
+        assertThat(episode.result(0)).isPresent();
     }
 
     @Test

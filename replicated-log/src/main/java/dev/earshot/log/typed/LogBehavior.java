@@ -27,6 +27,13 @@ import java.util.function.Function;
  *
  * <p>The error in a reply is the log's {@link LogException}. A command that never reached the log gets a
  * {@link RejectedExecutionException} if the mailbox was full, or a {@link CancellationException} if the actor stopped.
+ *
+ * <p>This spawns the actor, and appends a command:
+ *
+ * <pre>{@code
+ * var counter = context.spawn(LogBehavior.create(log), "counter", LogBehavior.props());
+ * counter.tell(new LogBehavior.Append<>(new byte[] {5}, answerTo));
+ * }</pre>
  */
 public final class LogBehavior {
     /** A message to the actor, from its own actor system: commands and replies have no serializer. */

@@ -8,6 +8,13 @@ import org.jspecify.annotations.NullMarked;
  * Decides when the rounds of one process close. It sees no message of the algorithm, cannot skip a round, and is not
  * asked before the enforced condition holds. So it only chooses heard-of sets, and proofs apply whatever it does.
  * One thread at a time calls it. If it throws or spins, the process fails in that instance.
+ *
+ * <p>This one closes a round when it has enough messages or times out, and never to catch up:
+ *
+ * <pre>{@code
+ * Synchroniser patient = progress -> () -> progress.hasEnough() || progress.hasTimedOut();
+ * RoundPolicy policy = RoundPolicy.of(timeouts).withSynchroniser(context -> patient);
+ * }</pre>
  */
 @NullMarked
 @FunctionalInterface

@@ -36,6 +36,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The actor fails with a {@link RefusedException} if its journal cannot be used, or another actor is its process
  * already. Supervise it with a back-off. It stops in coordinated shutdown.
  *
+ * <p>This spawns one of n processes, and proposes in instance 1:
+ *
+ * <pre>{@code
+ * var behavior = MemberBehavior.of(LastVoting<String>::new)
+ *         .values(String.class)
+ *         .sharingProposals()
+ *         .create("orders", n, process);
+ * var member = context.spawn(behavior, "orders", MemberBehavior.props());
+ * member.tell(new MemberBehavior.Propose<>(1, "tea", replyTo));
+ * }</pre>
+ *
  * @param <I> the inputs of the algorithm
  * @param <O> its results
  * @param <P> its processes
@@ -85,7 +96,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         return new MemberBehavior<>(Protocol.of(algorithm));
     }
 
-    /** The same for an algorithm whose types are not known to the compiler. */
+    /** Starts to build a member for an algorithm whose types are not known to the compiler. */
     public static <P extends RoundProcess<?, ?>> MemberBehavior<Object, Object, P> ofAny(Protocol<P> protocol) {
         return new MemberBehavior<>(protocol);
     }

@@ -16,6 +16,17 @@ import java.util.Optional;
  * counts its rounds and phases from 0. A sequence has no state or rounds of its own. Its specification starts with all
  * that the parts assume and claim, and its own claims are proved from that.
  *
+ * <p>This runs one phase of an algorithm {@code Bids}, and lets LastVoting decide between its outputs:
+ *
+ * <pre>{@code
+ * public final class Auction extends Sequence<Integer, Integer, Auction.Bids, LastVoting<Integer>> {
+ *     public Auction() {
+ *         super(new Bids(), 1, new LastVoting<>());
+ *     }
+ *     // ...
+ * }
+ * }</pre>
+ *
  * @param <I> the input, which goes to the first part
  * @param <O> the output
  * @param <A> the class of the first part
