@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Searches structures of a fixed number of processes, with few values and integers, by propositional logic.
@@ -162,7 +163,7 @@ final class FiniteSolver {
                         yield new Searched(new SearchResult.GaveUp("there may be a structure", check.effort()));
                     }
                     Structure plain = decoded(domains, wanted, grounding, solver.getModel());
-                    Structure structure = flattening.lift(plain);
+                    Structure structure = completed(flattening.lift(plain), sequent);
                     verify(sequent, structure);
                     yield new Searched(new SearchResult.Found(structure, check.effort()));
                 }
@@ -183,6 +184,17 @@ final class FiniteSolver {
             }
         }
         return decoded.build();
+    }
+
+    /** The structure with values for the functions of the sequent that flattening has simplified away. */
+    private static Structure completed(Structure structure, Sequent sequent) {
+        Structure.Builder completed = structure.toBuilder();
+        Set<Function> known = new HashSet<>(structure.functions());
+        Stream.concat(sequent.hypotheses().stream(), Stream.of(sequent.goal()))
+                .flatMap(each -> Rewriting.functions(each.formula()).stream())
+                .filter(known::add)
+                .forEach(function -> complete(completed, structure, function, List.of(), new HashSet<>()));
+        return completed.build();
     }
 
     /** Gives a value to the function where the formulas do not depend on it. */
