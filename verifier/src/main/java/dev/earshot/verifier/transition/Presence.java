@@ -15,6 +15,7 @@ import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,10 +119,10 @@ public final class Presence {
         return setting(dropped).andThen(Tidy.terms())::apply;
     }
 
-    private static void flags(Layout layout, Set<Function> found) {
+    private static void flags(Layout layout, Map<Function, List<Function>> found) {
         if (layout instanceof Layout.Maybe maybe) {
             if (!maybe.optional()) {
-                found.add(maybe.present());
+                found.put(maybe.present(), maybe.content().functions());
             }
             flags(maybe.content(), found);
         } else if (layout instanceof Layout.Product product) {
@@ -132,7 +133,12 @@ public final class Presence {
     }
 
     private Set<Function> flags() {
-        Set<Function> flags = new LinkedHashSet<>();
+        return new LinkedHashSet<>(guarded().keySet());
+    }
+
+    /** For each flag, the functions that mean something only where it is set. */
+    private Map<Function, List<Function>> guarded() {
+        Map<Function, List<Function>> flags = new LinkedHashMap<>();
         system.variables().forEach(variable -> flags(variable.layout(), flags));
         return flags;
     }
@@ -201,7 +207,7 @@ public final class Presence {
 
     private RoundSystem withFacts() {
         List<Fact> facts = facts();
-        Known known = new Known(facts);
+        Known known = new Known(facts, guarded());
         RoundSystem simplified = simplified(known);
         List<Fact> used = facts.stream().filter(known.used::contains).toList();
         List<Fact> kept = inductive(used).equals(used) ? used : facts;
@@ -362,8 +368,10 @@ public final class Presence {
         private final Map<Function, List<Fact>> byFlag = new HashMap<>();
         private final Map<Function, Tense> moments = new HashMap<>();
         final Set<Fact> used = new LinkedHashSet<>();
+        private final Map<Function, List<Function>> guarded;
 
-        Known(List<Fact> facts) {
+        Known(List<Fact> facts, Map<Function, List<Function>> guarded) {
+            this.guarded = guarded;
             for (Fact fact : facts) {
                 for (Tense moment : Tense.values()) {
                     Function flag = moment.of(fact.flag());
@@ -378,6 +386,16 @@ public final class Presence {
             return concerned ? Contextual.simplify(term, this::isSet) : term;
         }
 
+        /**
+         * Whether the condition lies behind the flag, also by way of the facts in use. Without the flag, a formula would
+         * then depend on what is behind a null, which no Java state says.
+         */
+        private boolean guards(Function flag, Function condition) {
+            List<Function> behind = guarded.get(flag);
+            return behind.contains(condition)
+                    || used.stream().anyMatch(it -> behind.contains(it.condition()) && guards(it.flag(), condition));
+        }
+
         /** Whether the atom is a flag that is set where these terms are known to hold. */
         private boolean isSet(Term atom, Set<Term> holding) {
             if (!(atom instanceof Apply apply)
@@ -386,7 +404,9 @@ public final class Presence {
                 return false;
             }
             for (Fact fact : byFlag.get(flag)) {
-                if (fact.condition() == null || holding.contains(fact.premise(apply.argument(0), moments.get(flag)))) {
+                if (fact.condition() == null
+                        || (holding.contains(fact.premise(apply.argument(0), moments.get(flag)))
+                                && !guards(fact.flag(), fact.condition()))) {
                     used.add(fact);
                     return true;
                 }
