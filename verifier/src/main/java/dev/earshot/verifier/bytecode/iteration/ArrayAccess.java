@@ -93,6 +93,9 @@ final class ArrayAccess {
 
     /** The methods of {@code Arrays}. */
     static Val operate(Call call, Method method) {
+        if (call.name().equals("equals") && method.getParameterCount() == 2) {
+            return equal(call, call.argument(0), call.argument(1));
+        }
         Val array = call.nonNull(0);
         return switch (call.name() + "/" + method.getParameterCount()) {
             case "stream/1" -> Cursors.open(call, method.getReturnType(), array);
@@ -100,9 +103,6 @@ final class ArrayAccess {
                 Val shown = Store.snapshot(call, array);
                 yield new Val.Sequence(Sources.runs(call, shown), Store.sharers(call, shown));
             }
-            case "equals/2" ->
-                Val.bool(Maps.equal(
-                        call, Store.keyed(call, array), Store.keyed(call, Maps.present(call, call.argument(1)))));
             case "sort/1" -> Lists.replace(call, Sequences.sorted(call, Sources.runs(call, array), Val.Data.NULL));
             case "fill/2" -> {
                 Datum.Keyed content = Store.keyed(call, array);
@@ -130,6 +130,16 @@ final class ArrayAccess {
             }
             default -> throw Models.unsupported(call);
         };
+    }
+
+    /** Either array may be null. */
+    private static Val equal(Call call, Val a, Val b) {
+        Term both = Terms.and(a.isSet(), b.isSet());
+        Call inner = Store.where(call, both);
+        Term same = both.equals(Literal.FALSE)
+                ? both
+                : Maps.equal(inner, Store.keyed(inner, a.target()), Store.keyed(inner, b.target()));
+        return Val.bool(Terms.ite(both, same, Terms.eq(a.isSet(), b.isSet())));
     }
 
     private static Val resized(Call call, Datum.Keyed old, Term length) {
