@@ -47,6 +47,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -127,8 +128,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** The computation that overflows in the model, if any: in the initial state, the round or the claim. */
-    private Optional<Definedness> overflow(ProofObligation obligation, Structure structure) {
+    /** The first condition of the kind that is false in the model: of the initial state, the round or the claim. */
+    private Optional<Definedness> broken(Predicate<Definedness> kind, ProofObligation obligation, Structure structure) {
         List<Definedness> computed = new ArrayList<>(system.initial().defined());
         if (obligation.kind() != Kind.INITIAL) {
             computed = new ArrayList<>(system.rounds().get(obligation.round()).defined());
@@ -153,7 +154,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             }
         }
         return computed.stream()
-                .filter(Definedness::isInRange)
+                .filter(kind)
                 .filter(each -> !holds(each.closed(), structure))
                 .findFirst();
     }
@@ -186,7 +187,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                             ? "it is false for some inputs"
                             : "it is false in " + state + ", of " + group(decoding));
         }
-        Optional<Definedness> overflow = overflow(obligation, structure);
+        Optional<Definedness> overflow = broken(Definedness::isInRange, obligation, structure);
         if (overflow.isPresent()) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " an integer leaves its type, and the code goes on with another one: "
@@ -204,7 +205,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 initial ? decoding.initialCoins() : steps ? decoding.coins(relation, round) : List.of(),
                 steps ? List.of(decoding.heardOf(relation)) : List.of(),
                 initial ? Optional.empty() : Optional.of(moment(decoding, round)));
-        return run(obligation, relation, decoding, protocol, schedule);
+        return run(obligation, relation, structure, decoding, protocol, schedule);
     }
 
     /** Whether a step in lock-step runs that code on the state of the model. */
@@ -235,6 +236,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     private Execution run(
             ProofObligation obligation,
             RoundRelation relation,
+            Structure structure,
             StructureReader decoding,
             Protocol<P> protocol,
             Schedule schedule) {
@@ -304,6 +306,12 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         if (differs && indexes(relation)) {
             return new Execution.Undefined("the counterexample found among " + group(decoding)
                     + " does not reproduce; the search has only some of the integers that the round ranges over");
+        }
+        Optional<Definedness> unmodelled = broken(each -> !each.exact(), obligation, structure);
+        if (unmodelled.isPresent()) {
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " the code goes on with a value that proofs do not cover: "
+                    + unmodelled.get().where() + " " + unmodelled.get().what() + " is false");
         }
         throw new AssertionError("the model that refutes \"" + obligation.name() + "\" of " + protocol.name()
                 + " does not reproduce: the real code gives " + states + " and "

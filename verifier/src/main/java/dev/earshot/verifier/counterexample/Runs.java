@@ -71,7 +71,8 @@ public final class Runs {
         for (GuidedClaim claim : claims) {
             claim.at(system.places().place(moment)).ifPresent(at -> {
                 boolean reached = claim.kind() == StatedClaim.Kind.REACHABLE;
-                goals.add(Terms.implies(inRange(at.defined()), reached ? Terms.not(at.formula()) : at.formula()));
+                goals.add(Terms.implies(
+                        Definedness.faithful(at.defined()), reached ? Terms.not(at.formula()) : at.formula()));
             });
         }
         String names = claims.stream().map(GuidedClaim::name).collect(Collectors.joining(", "));

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -59,6 +60,19 @@ public record Definedness(
     /** Whether it is about integer overflow. */
     public boolean isInRange() {
         return kind == Kind.IN_RANGE;
+    }
+
+    /**
+     * The condition that code which does not throw has the values of its formula.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Term faithful(List<Definedness> all) {
+        return Terms.and(all.stream()
+                .filter(each -> each.kind != Kind.DEFINED)
+                .map(Definedness::closed)
+                .toList());
     }
 
     /** The same with changed conditions; those that became true are left out. */

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.validation;
 
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundChain;
@@ -19,7 +18,7 @@ final class Moved {
     /**
      * A claim said of another moment.
      *
-     * @param inRange whether no integer leaves its type when the claim is evaluated there
+     * @param inRange whether all values are ones that the logic has when the claim is evaluated there
      */
     record Said(Term formula, Term inRange) {}
 
@@ -46,11 +45,7 @@ final class Moved {
     }
 
     private static Said said(StatedClaim.At at, UnaryOperator<Term> move) {
-        List<Term> inRange = at.defined().stream()
-                .filter(Definedness::isInRange)
-                .map(Definedness::closed)
-                .toList();
-        return new Said(move.apply(at.formula()), move.apply(Terms.and(inRange)));
+        return new Said(move.apply(at.formula()), move.apply(Definedness.faithful(at.defined())));
     }
 
     Optional<Said> initially(GuidedClaim claim) {
