@@ -122,7 +122,7 @@ final class Handover {
                 List.of(),
                 "the output of " + name + " holds no null",
                 p,
-                Terms.implies(has, holdsNoNull(option.content())),
+                Terms.implies(has, Arrival.isWhole(option.content())),
                 false));
         defined.removeIf(each -> each.condition().equals(Literal.TRUE));
         return has.equals(Literal.FALSE) ? Optional.empty() : Optional.of(option.content());
@@ -135,29 +135,5 @@ final class Handover {
                     code
                             + " tosses a coin or picks an element, which a handover may not; do that in a round of the first part");
         }
-    }
-
-    private static Term holdsNoNull(Datum datum) {
-        if (datum instanceof Datum.Keyed keyed) {
-            return Terms.forAll(keyed.variables(), Terms.implies(keyed.has(), holdsNoNull(keyed.value())));
-        }
-        if (datum instanceof Datum.Product product) {
-            // the empty OptionalInt is kept as a null
-            return ClassFiles.isOfJdk(product.type())
-                    ? Literal.TRUE
-                    : Terms.and(product.components().stream()
-                            .map(Handover::holdsNoNull)
-                            .toList());
-        }
-        if (datum instanceof Datum.Choice choice) {
-            return Terms.and(choice.cases().stream()
-                    .map(each -> Terms.implies(each.guard(), holdsNoNull(each.content())))
-                    .toList());
-        }
-        if (datum instanceof Datum.Maybe maybe) {
-            Term content = holdsNoNull(maybe.content());
-            return maybe.optional() ? Terms.implies(maybe.present(), content) : Terms.and(maybe.present(), content);
-        }
-        return Arrival.isWhole(datum);
     }
 }

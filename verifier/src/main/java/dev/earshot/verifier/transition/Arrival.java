@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
@@ -8,6 +9,8 @@ import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,38 +41,80 @@ public record Arrival(Layout layout, List<Layout.Update> sent, Term safe) {
 
     /** The value, assuming that none of its references is null. */
     public static Datum whole(Datum datum) {
-        if (datum instanceof Datum.Product product) {
+        return whole(datum, false);
+    }
+
+    /**
+     * The value, assuming also that no {@code OptionalInt} or {@code OptionalLong} in it is empty.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Datum filled(Datum datum) {
+        return whole(datum, true);
+    }
+
+    private static Datum whole(Datum datum, boolean fills) {
+        if (datum instanceof Datum.Product product && (fills || !isNumberOption(product))) {
             return new Datum.Product(
                     product.type(),
-                    product.components().stream().map(Arrival::whole).toList());
+                    product.components().stream()
+                            .map(part -> whole(part, fills))
+                            .toList());
         }
         if (datum instanceof Datum.Choice choice) {
             return new Datum.Choice(choice.cases().stream()
-                    .map(each -> new Datum.Case(each.type(), each.guard(), whole(each.content())))
+                    .map(each -> new Datum.Case(each.type(), each.guard(), whole(each.content(), fills)))
                     .toList());
         }
         if (datum instanceof Datum.Maybe maybe) {
-            Datum content = whole(maybe.content());
+            Datum content = whole(maybe.content(), fills);
             return maybe.optional() ? new Datum.Maybe(maybe.present(), content, true) : content;
         }
-        return datum instanceof Datum.Table table ? new Datum.Table(table.key(), whole(table.content())) : datum;
+        return datum instanceof Datum.Table table ? new Datum.Table(table.key(), whole(table.content(), fills)) : datum;
     }
 
     /** Whether it holds no null. */
     public static Term isWhole(Datum datum) {
-        if (datum instanceof Datum.Product product) {
-            return Terms.and(product.components().stream().map(Arrival::isWhole).toList());
+        return isWhole(datum, false);
+    }
+
+    /**
+     * Whether it is as {@link #filled} assumes.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Term isFilled(Datum datum) {
+        return isWhole(datum, true);
+    }
+
+    private static Term isWhole(Datum datum, boolean fills) {
+        if (datum instanceof Datum.Keyed keyed) {
+            return Terms.forAll(keyed.variables(), Terms.implies(keyed.has(), isWhole(keyed.value(), fills)));
+        }
+        if (datum instanceof Datum.Product product && (fills || !isNumberOption(product))) {
+            return Terms.and(product.components().stream()
+                    .map(part -> isWhole(part, fills))
+                    .toList());
         }
         if (datum instanceof Datum.Choice choice) {
             return Terms.and(choice.cases().stream()
-                    .map(each -> Terms.implies(each.guard(), isWhole(each.content())))
+                    .map(each -> Terms.implies(each.guard(), isWhole(each.content(), fills)))
                     .toList());
         }
         if (datum instanceof Datum.Maybe maybe) {
-            Term content = isWhole(maybe.content());
+            Term content = isWhole(maybe.content(), fills);
             return maybe.optional() ? Terms.implies(maybe.present(), content) : Terms.and(maybe.present(), content);
         }
-        return datum instanceof Datum.Table table ? Terms.forAll(table.key(), isWhole(table.content())) : Literal.TRUE;
+        return datum instanceof Datum.Table table
+                ? Terms.forAll(table.key(), isWhole(table.content(), fills))
+                : Literal.TRUE;
+    }
+
+    /** An empty one is kept as a record of null, but holds no null in Java. */
+    private static boolean isNumberOption(Datum.Product product) {
+        return product.type() == OptionalInt.class || product.type() == OptionalLong.class;
     }
 
     /** What the receiver hears of the sender, if it hears of it and something was sent. */
