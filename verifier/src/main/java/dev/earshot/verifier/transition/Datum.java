@@ -115,7 +115,7 @@ public sealed interface Datum {
      * What is known of the object behind a collection.
      *
      * @param type its class or a supertype
-     * @param mayCompare whether it may tell keys apart by {@code compareTo}
+     * @param mayCompare whether it may tell keys apart by {@code compareTo}, or reject those of another class
      * @param sharers who else may hold it; it can be changed only if nobody does
      * @hidden
      */
@@ -170,7 +170,9 @@ public sealed interface Datum {
                             : isQueue() || other.isQueue()
                                     ? commonQueue(other)
                                     : family() == other.family() ? family() : Object.class;
-            return new Origin(common, mayCompare || other.mayCompare, Set.copyOf(all));
+            // an EnumSet or EnumMap still rejects other keys once its class is forgotten
+            return new Origin(
+                    common, mayCompare || other.mayCompare || isSorted() != other.isSorted(), Set.copyOf(all));
         }
 
         private Class<?> commonQueue(Origin other) {

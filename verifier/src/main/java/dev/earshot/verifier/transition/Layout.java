@@ -75,9 +75,12 @@ public sealed interface Layout {
         /** Ends the name of each function that is a length. */
         public static final String LENGTH = ".#";
 
-        /** What the declared type says of the object. */
+        /** What the declared type says of the object. A Set or Map whose keys have an order may be a sorted one. */
         public Datum.Origin origin() {
-            return Datum.Origin.of(type).sharedWith(Set.of(Datum.Origin.FOREIGN));
+            boolean maySort = (type == Set.class || type == Map.class)
+                    && key instanceof Plain plain
+                    && Sort.isOrdered(plain.function().result());
+            return new Datum.Origin(type, maySort || Datum.Origin.of(type).mayCompare(), Set.of(Datum.Origin.FOREIGN));
         }
 
         @Override

@@ -16,7 +16,6 @@ import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -192,9 +191,14 @@ final class Maps {
 
     static Datum key(Call call, Datum.Keyed in, Val value) {
         Datum datum = call.datum(value);
-        requireKey(call, in, Arrival.whole(datum));
+        Datum whole = Arrival.whole(datum);
+        // keys are compared part by part, so equal ones must have one shape
+        Datum key = Arrival.filled(whole);
+        requireKey(call, in, key);
         call.requireModelled(Arrival.isWhole(datum), "no null is put into a collection, or looked up in one");
-        return Arrival.whole(datum);
+        call.requireModelled(
+                Arrival.isFilled(whole), "no key holds an empty OptionalInt or OptionalLong (use Optional)");
+        return key;
     }
 
     private static void requireKey(Call call, Datum.Keyed in, Datum key) {
@@ -204,15 +208,11 @@ final class Maps {
         Equality.requireBuiltIn(call, key, "leave that equals out");
         Equality.requireBuiltInHash(call, key);
         if (in.origin().mayCompare()) {
+            if (!(in.key() instanceof Datum.Nothing) && Keys.pattern(in.key(), key) instanceof Datum.Choice) {
+                throw call.refusal(Describe.kind(key) + " is used as a key beside " + Describe.kind(in.key())
+                        + ", which a sorted set or map cannot compare; test its type first");
+            }
             Keys.requireSortable(key, call.name());
-        }
-        // a field that is declared as a Set or Map may hold a sorted one, which throws on another type
-        boolean isStored = Rewriting.functions(in.extent()).stream().anyMatch(each -> each.role() == Role.STATE);
-        if ((in.origin().mayCompare() || (isStored && in.origin().type().isInterface()))
-                && in.key() instanceof Datum.Atom held
-                && Keys.pattern(held, key) instanceof Datum.Choice) {
-            throw call.refusal(Describe.kind(key) + " is used as a key beside " + Describe.kind(held)
-                    + ", which a sorted set or map cannot compare; test its type first");
         }
     }
 
