@@ -209,9 +209,9 @@ final class PhaseUse {
         List<Term> passed = new ArrayList<>();
         for (Definedness each : ofMethod) {
             place = each::where;
-            if (each.kind() == Definedness.Kind.DEFINED) {
+            if (each.exact()) {
                 passed.add(each.condition());
-            } else {
+            } else if (each.kind() != Definedness.Kind.DEFINED) {
                 require(
                         certainty.isAlways(true, each.condition())
                                 || passed.stream()

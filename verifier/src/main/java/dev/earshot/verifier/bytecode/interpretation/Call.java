@@ -118,10 +118,15 @@ public record Call(
 
     /** An obligation without which the code may go on, but in a way that the logic does not describe. */
     public void requireModelled(Term holds, String what) {
-        machine.target.require(Definedness.Kind.MODELLED, holds, what, path, site, false);
+        noteModelled(holds, what);
         if (holds == Literal.FALSE) {
             throw new Machine.NeverReturns();
         }
+    }
+
+    /** The same, where the reading goes on even if it never holds. */
+    public void noteModelled(Term holds, String what) {
+        machine.target.require(Definedness.Kind.MODELLED, holds, what, path, site, false);
     }
 
     /** An argument that must not be null. */

@@ -133,7 +133,11 @@ public final class Target {
         Term open = path.imply(holds);
         Term unasserted = Rewriting.substitute(open, ASSERTIONS_OFF, Literal.TRUE);
         Term condition = unasserted == open ? open : Terms.and(asserting(open), unasserted);
-        if (condition == Literal.TRUE || defined.stream().anyMatch(known -> known.condition() == condition)) {
+        // a failure that the code may never come to does not say that it goes on with another value
+        if (condition == Literal.TRUE
+                || defined.stream()
+                        .anyMatch(known -> known.condition() == condition
+                                && (known.exact() || known.kind() == of || of == Definedness.Kind.DEFINED))) {
             return;
         }
         Site site = at.visible();

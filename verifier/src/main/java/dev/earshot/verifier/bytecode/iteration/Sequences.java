@@ -134,7 +134,8 @@ final class Sequences {
                 result.addAll(forEachOf(
                         run.domain(), purely(call, run.domain(), inner -> function.apply(inner, run.element()))));
             } catch (Machine.NeverReturns always) {
-                // an obligation says that there is no such element
+                // the JDK may skip the function and keep the element, as count() does
+                call.noteModelled(Terms.not(run.domain().exists()), "there is no element for which the code fails");
             }
         }
         return result;
