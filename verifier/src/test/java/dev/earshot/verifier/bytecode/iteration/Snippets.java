@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import javax.tools.ToolProvider;
 
 /** Compiles method bodies into subclasses of {@link Folding}. */
@@ -21,16 +22,14 @@ final class Snippets {
 
     /** A body that uses {@code out} is that of {@code send}. */
     Snippets(Path directory, Map<String, String> bodies) throws IOException {
+        this(directory, bodies, Snippets::subclass);
+    }
+
+    /** The template makes a nested class of a name and a body. */
+    Snippets(Path directory, Map<String, String> bodies, BinaryOperator<String> template) throws IOException {
         StringBuilder source = new StringBuilder(
                 "import dev.earshot.specs.*; import java.util.*; import java.util.function.*; import java.util.stream.*; public class Snippet {\n");
-        bodies.forEach((name, body) -> source.append(
-                "public static final class %s<V extends Comparable<V>> extends %s<V> { %s protected void %s { %s } }\n"
-                        .formatted(
-                                name,
-                                name.startsWith("Stored") ? Keeping.class.getName() : Folding.class.getName(),
-                                body.substring(0, Math.max(0, body.indexOf('§'))),
-                                body.contains("out.") ? "send(Outbox<M<V>> out)" : "update(Mailbox<M<V>> in)",
-                                body.substring(body.indexOf('§') + 1))));
+        bodies.forEach((name, body) -> source.append(template.apply(name, body)));
         Path file = Files.writeString(directory.resolve("Snippet.java"), source + "}");
         String classPath =
                 System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
@@ -38,6 +37,16 @@ final class Snippets {
                         .run(null, null, null, "-proc:none", "-cp", classPath, file.toString()))
                 .isZero();
         loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, Snippets.class.getClassLoader());
+    }
+
+    private static String subclass(String name, String body) {
+        return "public static final class %s<V extends Comparable<V>> extends %s<V> { %s protected void %s { %s } }\n"
+                .formatted(
+                        name,
+                        name.startsWith("Stored") ? Keeping.class.getName() : Folding.class.getName(),
+                        body.substring(0, Math.max(0, body.indexOf('§'))),
+                        body.contains("out.") ? "send(Outbox<M<V>> out)" : "update(Mailbox<M<V>> in)",
+                        body.substring(body.indexOf('§') + 1));
     }
 
     /** The bodies in these resources, by name. */
