@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.instances.Name;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Carrier;
@@ -28,7 +29,7 @@ final class FrameOutbox {
     private final boolean[] served;
 
     /** The instances with a message that cannot be sent, and why. */
-    private final Map<Groups.Name, String> unsendable = new LinkedHashMap<>();
+    private final Map<Name, String> unsendable = new LinkedHashMap<>();
 
     private long dropped;
 
@@ -73,7 +74,7 @@ final class FrameOutbox {
         } else if (part instanceof Frame.Messages messages) {
             dropped++;
             unsendable.putIfAbsent(
-                    new Groups.Name(messages.group(), messages.batch().instance(0)), obstacle);
+                    new Name(messages.group(), messages.batch().instance(0)), obstacle);
         } else {
             dropped++;
             notices.complain("drops a message of its own: " + obstacle);
@@ -125,7 +126,7 @@ final class FrameOutbox {
         return !unsendable.isEmpty();
     }
 
-    void drainUnsendable(BiConsumer<Groups.Name, String> failed) {
+    void drainUnsendable(BiConsumer<Name, String> failed) {
         unsendable.forEach(failed);
         unsendable.clear();
     }

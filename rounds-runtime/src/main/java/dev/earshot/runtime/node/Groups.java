@@ -1,5 +1,9 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.instances.Name;
+import dev.earshot.runtime.instances.OpenInstances;
+import dev.earshot.runtime.instances.Orphans;
+import dev.earshot.runtime.instances.Undecided;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
@@ -37,16 +41,8 @@ import java.util.function.ObjLongConsumer;
 /**
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
-final class Groups<P extends RoundProcess<?, ?>> {
-    record Name(int group, long instance) {}
-
-    private static final Comparator<Name> IN_ORDER =
-            Comparator.comparingLong(Name::instance).thenComparingInt(Name::group);
-
+final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
-
-    /** A deserted instance gives way to a new one after this many nanoseconds. */
-    private static final long HOPE = TimeUnit.SECONDS.toNanos(2);
 
     /** Each group gets at least this share of a bound. */
     private static final int FEWEST = 64;
@@ -58,7 +54,6 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final FrameOutbox outbox;
     private final SharedInputs shared;
     private final Orphans orphans;
-    private final Quotas quotas;
     private final Wire wire;
     private final Probe<P> probe;
     private final LongFunction<?> joining;
@@ -68,8 +63,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final Invariants invariants;
     private final Map<Integer, MemberMachine<P>> machines = new HashMap<>();
     private final Set<MemberMachine<P>> active = new LinkedHashSet<>();
-    /** The oldest first. */
-    private final Map<Name, Undecided> undecided = new LinkedHashMap<>();
+    private final OpenInstances<P> undecided;
 
     private final ObjLongConsumer<Reply> told;
     /** Of all groups: the instances that have started here, are barred, or were named in a message. */
@@ -83,10 +77,6 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
     private long now;
     private int live;
-    private long lastCleared;
-    private long lastEvicted;
-    /** The lowest undecided instance; null until it is computed. */
-    private Name lowest;
 
     /** @param told gets the outcome of each instance and its duration in nanoseconds */
     Groups(
@@ -109,7 +99,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.shared = new SharedInputs(
                 PidSet.all(context.n()).without(context.self()), share(count, settings.results()) + FEWEST, outbox);
         this.orphans = new Orphans(context.n(), now);
-        this.quotas = new Quotas(context.n(), settings.mostInstances() / 2);
+        this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
         this.wire = blueprint.wire;
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
@@ -122,8 +112,6 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.told = told;
         this.seed = seed;
         this.now = now;
-        this.lastCleared = now;
-        this.lastEvicted = now;
         this.faults = probe == null ? null : probe.faults().from(context.self(), context.n());
         if (faults != null) {
             Site.of(faults.site()).startedAt(now);
@@ -227,7 +215,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private void propose(int group, long instance, Object input, Consumer<Reply> asker, int origin) {
         Name name = new Name(group, instance);
         orphans.remove(name);
-        Undecided it = undecided.get(name);
+        Undecided<P> it = undecided.get(name);
         if (it != null) {
             it.ask(asker);
             if (it.input == null && isAdmitted()) {
@@ -237,7 +225,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
             return;
         }
         boolean over = isAdmitted() && machine(group).hasUsed(instance);
-        if (!over && (hasRoomFor(origin, instance) || hasRoom(name))) {
+        boolean hasQuota = settings.sharesInputs() && origin != settings.self() && undecided.hasRoomFor(origin, instance);
+        if (!over && (hasQuota || undecided.hasRoom(name, isAdmitted(), now))) {
             it = open(name, input, origin);
             invariants.proposalOpens(undecided.size(), 2L * settings.mostInstances());
             it.ask(asker);
@@ -259,65 +248,13 @@ final class Groups<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private boolean hasRoomFor(int origin, long instance) {
-        return settings.sharesInputs()
-                && origin != settings.self()
-                && quotas.admits(origin, instance)
-                && undecided.size() < 2L * settings.mostInstances();
-    }
-
-    /**
-     * A member that is full must not stay so for ever. Old instances that others have left or lack give way to later proposals.
-     * And an instance below all of its own gets a place of the reserve: members that are full of different instances
-     * then meet in the lowest. If the reserve is full too, the highest instance gives way to a later try.
-     */
-    private boolean hasRoom(Name name) {
-        if (undecided.size() < settings.mostInstances()) {
-            return true;
-        }
-        if (!isAdmitted()) {
-            return false;
-        }
-        if (now - lastCleared > HOPE) {
-            lastCleared = now;
-            for (Undecided it : undecided.values()) {
-                MemberMachine<P> machine = machines.get(it.name.group());
-                if (now - it.since > HOPE
-                        && (machine.isDeserted(it.name.instance()) || orphans.isHopeless(it.name, now))) {
-                    machine.abandon(it.name.instance());
-                }
-            }
-        }
-        lowest = lowest == null ? Collections.min(undecided.keySet(), IN_ORDER) : lowest;
-        if (IN_ORDER.compare(name, lowest) >= 0) {
-            return false;
-        }
-        if (undecided.size() < 2L * settings.mostInstances()) {
-            return true;
-        }
-        if (now - lastEvicted > HOPE) {
-            evictHighest();
-        }
-        return false;
-    }
-
-    private void evictHighest() {
-        Undecided highest = undecided.get(Collections.max(undecided.keySet(), IN_ORDER));
-        lastEvicted = now;
-        if (now - highest.since > HOPE) {
-            machine(highest.name.group()).abandon(highest.name.instance());
-        }
-    }
-
-    private Undecided open(Name name, Object input, int origin) {
-        Undecided it = new Undecided(name, input, origin);
-        quotas.opened(origin, name.instance());
-        undecided.put(name, it);
-        lowest = null;
+    private Undecided<P> open(Name name, Object input, int origin) {
+        Undecided<P> it = new Undecided<>(name, input, origin, now, this);
+        undecided.add(it);
         return it;
     }
 
-    private void start(Undecided it) {
+    private void start(Undecided<P> it) {
         MemberMachine<P> machine = machine(it.name.group());
         if (machine.hasUsed(it.name.instance())) {
             it.absent(machine.self());
@@ -329,7 +266,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
         machine.start(it.name.instance(), it.input, it, now);
     }
 
-    private void share(Undecided it, Object input) {
+    private void share(Undecided<P> it, Object input) {
         if (settings.sharesInputs()) {
             shared.offer(it.name, input, !it.askers.isEmpty(), now);
         }
@@ -358,7 +295,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
     /** Ends an instance with a failure. One that has a result only loses the message. */
     void fail(Name name, String obstacle) {
-        Undecided it = undecided.get(name);
+        Undecided<P> it = undecided.get(name);
         MemberMachine<P> machine = machine(name.group());
         if (it == null || machine.result(name.instance()) != null) {
             notices.complain("drops a message of its own: " + obstacle);
@@ -394,7 +331,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
             if (settings.sharesInputs()
                     && isAdmitted()
                     && machine(input.group()).hasUsed(input.instance())
-                    && !undecided.containsKey(new Name(input.group(), input.instance()))) {
+                    && undecided.get(new Name(input.group(), input.instance())) == null) {
                 shared.acknowledge(from, input, this::results);
             }
         }
@@ -448,7 +385,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     List<Decision<Object>> results() {
         List<Decision<Object>> all = new ArrayList<>();
         machines.forEach((group, machine) -> machine.results().forEach((instance, value) -> {
-            if (!undecided.containsKey(new Name(group, instance))) {
+            if (undecided.get(new Name(group, instance)) == null) {
                 all.add(new Decision<>(group, instance, value));
             }
         }));
@@ -489,74 +426,26 @@ final class Groups<P extends RoundProcess<?, ?>> {
                                 new Waiting(it.name.instance(), now - it.since, machine.round(), machine.heard())));
     }
 
-    /** An instance whose outcome has not been told. */
-    private final class Undecided implements Instance<P> {
-        final Name name;
-        final Object input;
-        final int origin;
-        final long since = now;
-        /** Why the member has ended it; otherwise null. */
-        String failure;
-
-        final List<Consumer<Reply>> askers = new ArrayList<>(1);
-
-        Undecided(Name name, Object input, int origin) {
-            this.origin = origin;
-            this.name = name;
-            this.input = input;
+    @Override
+    public void ended(Undecided<P> it, Reply reply) {
+        invariants.hasOutcome(reply.instance(), undecided.remove(it));
+        shared.ended(it.name, reply.isResult() ? reply.value() : null);
+        if (reply.isResult() && it.input == null) {
+            shareResult(it.name, reply.value());
         }
-
-        void ask(Consumer<Reply> asker) {
-            if (asker != null && !askers.contains(asker)) {
-                askers.add(asker);
-            }
+        if (reply.isResult()) {
+            invariants.resultLeaves(reply.instance());
         }
+        told.accept(reply, now - it.since);
+    }
 
-        private void reply(Reply.Kind kind, int number, Object value) {
-            invariants.hasOutcome(name.instance(), undecided.remove(name, this));
-            quotas.closed(origin);
-            lowest = null;
-            Reply reply = new Reply(name.group(), name.instance(), kind, number, value);
-            shared.ended(name, reply.isResult() ? value : null);
-            orphans.remove(name);
-            if (reply.isResult() && input == null) {
-                shareResult(name, value);
-            }
-            if (reply.isResult()) {
-                invariants.resultLeaves(name.instance());
-            }
-            told.accept(reply, now - since);
-            askers.forEach(asker -> asker.accept(reply));
-        }
+    @Override
+    public void failedLater(Reply reply) {
+        told.accept(reply, 0);
+    }
 
-        @Override
-        public void output(int process, int round, Object value) {
-            reply(Reply.Kind.OUTPUT, round, value);
-        }
-
-        @Override
-        public void learned(int process, int from, Object value) {
-            reply(Reply.Kind.LEARNED, from, value);
-        }
-
-        @Override
-        public void failed(int process, ProcessFailure failure) {
-            reply(Reply.Kind.FAILED, 0, failure.getMessage());
-        }
-
-        @Override
-        public void failedLater(int process, ProcessFailure failure) {
-            told.accept(new Reply(name.group(), name.instance(), Reply.Kind.FAILED, 0, failure.getMessage()), 0);
-        }
-
-        @Override
-        public void absent(int process) {
-            reply(failure == null ? Reply.Kind.ABSENT : Reply.Kind.FAILED, 0, failure);
-        }
-
-        @Override
-        public RunObserver<? super P> observer() {
-            return probe == null ? null : probe.observer(name.instance());
-        }
+    @Override
+    public RunObserver<? super P> observer(long instance) {
+        return probe == null ? null : probe.observer(instance);
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.instances.Name;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.specs.Pid;
@@ -23,7 +24,7 @@ final class SharedInputs {
     private static final long REPEAT_NANOS = 500_000_000;
     private static final int MOST_REPEATS = 256;
 
-    private record Offer(Groups.Name name, Object input, PidSet lacking, long sent) {}
+    private record Offer(Name name, Object input, PidSet lacking, long sent) {}
 
     private final PidSet peers;
     private final int mostDecided;
@@ -31,9 +32,9 @@ final class SharedInputs {
     private final long[] acknowledged;
 
     /** The offer that was sent longest ago comes first. */
-    private final Map<Groups.Name, Offer> offers = new LinkedHashMap<>();
+    private final Map<Name, Offer> offers = new LinkedHashMap<>();
 
-    private final Set<Groups.Name> decided = new LinkedHashSet<>();
+    private final Set<Name> decided = new LinkedHashSet<>();
 
     /** Keeps the offers of this many decided instances, which must be more than the member retains results of. */
     SharedInputs(PidSet peers, int mostDecided, FrameOutbox outbox) {
@@ -44,7 +45,7 @@ final class SharedInputs {
     }
 
     /** Keeps the first input of an instance. It is sent at once, or else with the repetitions. */
-    void offer(Groups.Name name, Object input, boolean atOnce, long now) {
+    void offer(Name name, Object input, boolean atOnce, long now) {
         Offer offer = new Offer(name, input, peers, now);
         if (!peers.isEmpty() && offers.putIfAbsent(name, offer) == null && atOnce) {
             send(offer, PidSet.empty());
@@ -80,7 +81,7 @@ final class SharedInputs {
     }
 
     void taken(int peer, int group, long instance) {
-        Offer offer = offers.isEmpty() ? null : offers.get(new Groups.Name(group, instance));
+        Offer offer = offers.isEmpty() ? null : offers.get(new Name(group, instance));
         if (offer != null && offer.lacking().contains(peer)) {
             PidSet lacking = offer.lacking().without(Pid.of(peer));
             offers.put(offer.name(), new Offer(offer.name(), offer.input(), lacking, offer.sent()));
@@ -90,7 +91,7 @@ final class SharedInputs {
         }
     }
 
-    void ended(Groups.Name name, @Nullable Object result) {
+    void ended(Name name, @Nullable Object result) {
         Offer offer = offers.isEmpty() ? null : offers.get(name);
         if (offer == null) {
             return;
@@ -110,7 +111,7 @@ final class SharedInputs {
         }
     }
 
-    private void withdraw(Groups.Name name) {
+    private void withdraw(Name name) {
         offers.remove(name);
         decided.remove(name);
     }

@@ -1,15 +1,11 @@
-package dev.earshot.runtime.node;
+package dev.earshot.runtime.instances;
 
-import dev.earshot.specs.api.Internal;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * The places that a full member keeps for the shared inputs of each peer. Otherwise its own clients could take every
  * place that comes free. Half of a quota is for instances that were overtaken, so that new ones do not keep them out.
- *
- * @hidden
  */
-@Internal
 @NullMarked
 final class Quotas {
     private final int quota;

@@ -1,8 +1,7 @@
-package dev.earshot.runtime.node;
+package dev.earshot.runtime.instances;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.api.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -10,51 +9,48 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The resumed instances of a member that shares inputs. A journal has no input to offer, so an instance that a majority
  * lacks stays undecided until somebody proposes in it again.
- *
- * @hidden
  */
-@Internal
 @NullMarked
-final class Orphans {
+public final class Orphans {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private final int n;
 
     /** The peers that have sent a message in each. */
-    private final Map<Groups.Name, PidSet> joined = new HashMap<>();
+    private final Map<Name, PidSet> joined = new HashMap<>();
 
     private boolean cutOff;
     private long connectedSince;
 
-    Orphans(int n, long now) {
+    public Orphans(int n, long now) {
         this.n = n;
         this.connectedSince = now;
     }
 
-    void add(Groups.Name name) {
+    public void add(Name name) {
         joined.put(name, PidSet.empty());
     }
 
     /** The instance has an input or an outcome. */
-    void remove(Groups.Name name) {
+    public void remove(Name name) {
         if (!joined.isEmpty()) {
             joined.remove(name);
         }
     }
 
-    void heard(int from, int group, long instance) {
+    public void heard(int from, int group, long instance) {
         if (!joined.isEmpty()) {
-            joined.computeIfPresent(new Groups.Name(group, instance), (name, peers) -> peers.with(Pid.of(from)));
+            joined.computeIfPresent(new Name(group, instance), (name, peers) -> peers.with(Pid.of(from)));
         }
     }
 
-    void suspect(PidSet silent, long now) {
+    public void suspect(PidSet silent, long now) {
         connectedSince = cutOff ? now : connectedSince;
         cutOff = 2 * silent.size() >= n;
     }
 
     /** Whether no majority has shown that it has the instance, though one has long been in reach. */
-    boolean isHopeless(Groups.Name name, long now) {
+    boolean isHopeless(Name name, long now) {
         PidSet peers = joined.get(name);
         return peers != null && 2 * (peers.size() + 1) <= n && !cutOff && now - connectedSince > PATIENCE_NANOS;
     }
