@@ -193,8 +193,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_machine_of_a_member_is_deterministic = noClasses()
             .that()
-            .haveNameMatching("dev\\.earshot\\.runtime\\.(instances\\..*|node\\.(?!(" + SHELL + ")(\\$|$)).*|wire\\.(?!(" + SOCKETS
-                    + ")(\\$|$)).*)")
+            .haveNameMatching("dev\\.earshot\\.runtime\\.(instances\\..*|node\\.(?!(" + SHELL
+                    + ")(\\$|$)).*|wire\\.(?!(" + SOCKETS + ")(\\$|$)).*)")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -62,7 +62,8 @@ enum Plant {
     THERE_IS_ALWAYS_ROOM("instances/OpenInstances", "hasRoom", returns(true), Check.MEMORY, Fault.OVERLOAD),
     FULL_AT_ONE_INSTANCE("instances/OpenInstances", "hasRoom", fieldGives("most", 1), Check.REPLIES, Fault.OVERLOAD),
     THERE_IS_NO_RESERVE("instances/OpenInstances", "hasRoom", callGives("compare", 0), Check.PROGRESS, Fault.OVERLOAD),
-    FULL_RESERVE_NEVER_GIVES_WAY("instances/OpenInstances", "hasRoom", skipsCall("evictHighest"), Check.PROGRESS, Fault.OVERLOAD),
+    FULL_RESERVE_NEVER_GIVES_WAY(
+            "instances/OpenInstances", "hasRoom", skipsCall("evictHighest"), Check.PROGRESS, Fault.OVERLOAD),
     DESERTED_INSTANCE_STAYS(
             "instances/OpenInstances",
             "hasRoom",

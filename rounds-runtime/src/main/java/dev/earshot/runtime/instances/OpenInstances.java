@@ -2,11 +2,11 @@ package dev.earshot.runtime.instances;
 
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.specs.RoundProcess;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -115,5 +115,4 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
             machines.apply(highest.name.group()).abandon(highest.name.instance());
         }
     }
-
 }

@@ -2,29 +2,34 @@ package dev.earshot.runtime.instances;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The resumed instances of a member that shares inputs. A journal has no input to offer, so an instance that a majority
- * lacks stays undecided until somebody proposes in it again.
+ * The resumed instances of a member that shares inputs. A journal has no input to offer, so an instance that a peer
+ * lacks can stay undecided until somebody proposes in it again.
  */
 @NullMarked
 public final class Orphans {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
-    private final int n;
+    private final PidSet peers;
 
     /** The peers that have sent a message in each. */
     private final Map<Name, PidSet> joined = new HashMap<>();
 
+    private PidSet suspected = PidSet.empty();
     private boolean cutOff;
-    private long connectedSince;
 
-    public Orphans(int n, long now) {
-        this.n = n;
-        this.connectedSince = now;
+    /** Since when each process has been in reach, together with a majority. */
+    private final long[] reachedSince;
+
+    public Orphans(PidSet peers, long now) {
+        this.peers = peers;
+        this.reachedSince = new long[peers.size() + 1];
+        Arrays.fill(reachedSince, now);
     }
 
     public void add(Name name) {
@@ -40,18 +45,23 @@ public final class Orphans {
 
     public void heard(int from, int group, long instance) {
         if (!joined.isEmpty()) {
-            joined.computeIfPresent(new Name(group, instance), (name, peers) -> peers.with(Pid.of(from)));
+            joined.computeIfPresent(new Name(group, instance), (name, heard) -> heard.with(Pid.of(from)));
         }
     }
 
     public void suspect(PidSet silent, long now) {
-        connectedSince = cutOff ? now : connectedSince;
-        cutOff = 2 * silent.size() >= n;
+        (cutOff ? peers : suspected).forEach(it -> reachedSince[it.index()] = now);
+        suspected = silent;
+        cutOff = 2 * silent.size() > peers.size();
     }
 
-    /** Whether no majority has shown that it has the instance, though one has long been in reach. */
+    /** Whether some peer has not shown that it has the instance, though it has long been in reach. */
     boolean isHopeless(Name name, long now) {
-        PidSet peers = joined.get(name);
-        return peers != null && 2 * (peers.size() + 1) <= n && !cutOff && now - connectedSince > PATIENCE_NANOS;
+        PidSet heard = joined.get(name);
+        return heard != null
+                && !cutOff
+                && peers.stream()
+                        .anyMatch(it ->
+                                !heard.or(suspected).contains(it) && now - reachedSince[it.index()] > PATIENCE_NANOS);
     }
 }

@@ -1,12 +1,12 @@
 package dev.earshot.runtime.instances;
 
-import dev.earshot.runtime.member.Instance;
-import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.member.Instance;
+import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.RoundProcess;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,8 @@ public final class Undecided<P extends RoundProcess<?, ?>> implements Instance<P
 
         void failedLater(Reply reply);
 
-        @Nullable RunObserver<? super P> observer(long instance);
+        @Nullable
+        RunObserver<? super P> observer(long instance);
     }
 
     public final Name name;
@@ -57,33 +58,33 @@ public final class Undecided<P extends RoundProcess<?, ?>> implements Instance<P
         askers.forEach(asker -> asker.accept(reply));
     }
 
-        @Override
-        public void output(int process, int round, Object value) {
-            reply(Reply.Kind.OUTPUT, round, value);
-        }
-
-        @Override
-        public void learned(int process, int from, Object value) {
-            reply(Reply.Kind.LEARNED, from, value);
-        }
-
-        @Override
-        public void failed(int process, ProcessFailure failure) {
-            reply(Reply.Kind.FAILED, 0, failure.getMessage());
-        }
-
-        @Override
-        public void failedLater(int process, ProcessFailure failure) {
-            owner.failedLater(new Reply(name.group(), name.instance(), Reply.Kind.FAILED, 0, failure.getMessage()));
-        }
-
-        @Override
-        public void absent(int process) {
-            reply(failure == null ? Reply.Kind.ABSENT : Reply.Kind.FAILED, 0, failure);
-        }
-
-        @Override
-        public @Nullable RunObserver<? super P> observer() {
-            return owner.observer(name.instance());
-        }
+    @Override
+    public void output(int process, int round, Object value) {
+        reply(Reply.Kind.OUTPUT, round, value);
     }
+
+    @Override
+    public void learned(int process, int from, Object value) {
+        reply(Reply.Kind.LEARNED, from, value);
+    }
+
+    @Override
+    public void failed(int process, ProcessFailure failure) {
+        reply(Reply.Kind.FAILED, 0, failure.getMessage());
+    }
+
+    @Override
+    public void failedLater(int process, ProcessFailure failure) {
+        owner.failedLater(new Reply(name.group(), name.instance(), Reply.Kind.FAILED, 0, failure.getMessage()));
+    }
+
+    @Override
+    public void absent(int process) {
+        reply(failure == null ? Reply.Kind.ABSENT : Reply.Kind.FAILED, 0, failure);
+    }
+
+    @Override
+    public @Nullable RunObserver<? super P> observer() {
+        return owner.observer(name.instance());
+    }
+}

@@ -1,6 +1,5 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -31,20 +30,6 @@ public final class Batch {
         this.instances = new long[capacity];
         this.rounds = new int[capacity];
         this.payloads = new Object[capacity];
-    }
-
-    /**
-     * Says that the sender has the results of these instances, of which there is at least one.
-     *
-     * @hidden
-     */
-    @Internal
-    public static Batch done(long[] instances) {
-        Batch batch = new Batch(instances.length);
-        for (long instance : instances) {
-            batch.add(DONE, instance, 0, null);
-        }
-        return batch;
     }
 
     void add(byte kind, long instance, int round, Object payload) {

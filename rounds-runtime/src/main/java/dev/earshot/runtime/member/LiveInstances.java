@@ -91,6 +91,12 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         return true;
     }
 
+    void adopt(long number, Object result) {
+        used.add(number);
+        archive.put(number, result);
+        turn.adopted(number, result);
+    }
+
     void recover(Recovered kept, LongFunction<Instance<P>> instances) {
         used = kept.used();
         kept.results().forEach(archive::put);

@@ -422,13 +422,26 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * A copy of the {@linkplain #hasUsed used} numbers.
+     * All numbers up to this one are {@linkplain #hasUsed used}.
      *
      * @hidden
      */
     @Internal
-    public UsedNumbers used() {
-        return live.used().copy();
+    public long usedUpTo() {
+        return live.used().floor();
+    }
+
+    /**
+     * Takes over another process's result of an instance that has never started here. Outputs must agree.
+     *
+     * @hidden
+     */
+    @Internal
+    public void learn(long number, int from, Object result, Instance<P> instance, long now) {
+        turn.at(now);
+        live.adopt(number, result);
+        outcomes.learned(instance, from, result);
+        router.handOver(number, number);
     }
 
     /** The result of the instance, which may not be kept yet; null if none is known. */

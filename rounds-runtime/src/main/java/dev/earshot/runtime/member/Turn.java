@@ -87,6 +87,13 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         unsynced = false;
     }
 
+    void adopted(long number, Object result) {
+        unsynced = true;
+        journal.result(number, -1, result);
+        journal.ended(number);
+        toOthers(Batch.DONE, number, 0, null);
+    }
+
     /** Tells the others that this process is done with the instance. */
     void tellDone(LiveInstance<P> it) {
         done.told(it);

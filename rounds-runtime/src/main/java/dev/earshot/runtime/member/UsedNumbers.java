@@ -23,6 +23,10 @@ public final class UsedNumbers {
         return highest;
     }
 
+    long floor() {
+        return gaps.isEmpty() ? highest : gaps.firstKey() - 1;
+    }
+
     /** Whether the number is used. */
     public boolean contains(long number) {
         return number <= highest && (gaps.isEmpty() || gapOf(number) == null);

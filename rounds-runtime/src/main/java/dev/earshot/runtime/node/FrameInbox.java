@@ -4,6 +4,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Links;
+import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Stamp;
 import dev.earshot.runtime.wire.Trailer;
 import dev.earshot.runtime.wire.Wire;
@@ -53,6 +54,8 @@ final class FrameInbox {
             groups.receive(from, messages);
         } else if (part instanceof Frame.Input input) {
             groups.receive(from, input);
+        } else if (part instanceof Recap recap && groups.isAdmitted()) {
+            groups.catchUp.receive(from, recap);
         }
     }
 

@@ -1,11 +1,12 @@
 package dev.earshot.runtime.node;
 
-import dev.earshot.runtime.instances.Name;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.instances.Name;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Links;
+import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Wire;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -44,11 +45,11 @@ final class FrameOutbox {
         this.served = new boolean[n];
     }
 
-    /** Adds a part that may leave at once. */
-    void add(int to, Frame.Part part) {
+    /** Adds a part that may leave at once. Returns false if no frame can hold it whole. */
+    boolean add(int to, Frame.Part part) {
         if (!links.isLinked(to) || contacts.isSaturated(to)) {
             dropped++;
-            return;
+            return true;
         }
         ByteWriter out = bodies[to];
         int before = out.size();
@@ -56,7 +57,7 @@ final class FrameOutbox {
         try {
             wire.write(part, out);
             if (out.size() <= Carrier.LARGEST - Wire.LARGEST_HEADER) {
-                return;
+                return true;
             }
             obstacle = "its frame has " + (out.size() - before + Wire.LARGEST_HEADER) + " bytes, and " + Carrier.LARGEST
                     + " fit; let the round send less, such as hashes or keys";
@@ -66,19 +67,23 @@ final class FrameOutbox {
         out.cut(before);
         if (before > 0) {
             send(to);
-            add(to, part);
+            return add(to, part);
         } else if (part instanceof Frame.Messages messages && messages.batch().size() > 1) {
             Batch second = messages.batch().split();
             add(to, part);
             add(to, new Frame.Messages(messages.group(), second));
         } else if (part instanceof Frame.Messages messages) {
             dropped++;
-            unsendable.putIfAbsent(
-                    new Name(messages.group(), messages.batch().instance(0)), obstacle);
+            unsendable.putIfAbsent(new Name(messages.group(), messages.batch().instance(0)), obstacle);
         } else {
             dropped++;
             notices.complain("drops a message of its own: " + obstacle);
         }
+        return false;
+    }
+
+    boolean recaps(int peer) {
+        return links.isLinked(peer) && links.version(peer) >= Recap.SINCE;
     }
 
     private void send(int to) {

@@ -1,32 +1,31 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.instances.CatchUp;
+import dev.earshot.runtime.instances.History;
 import dev.earshot.runtime.instances.Name;
 import dev.earshot.runtime.instances.OpenInstances;
 import dev.earshot.runtime.instances.Orphans;
+import dev.earshot.runtime.instances.SharedInputs;
 import dev.earshot.runtime.instances.Undecided;
-import dev.earshot.runtime.core.ProcessContext;
-import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.core.RunObserver;
-import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.Batch;
-import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.progress.Regime;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Reply;
-import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +40,14 @@ import java.util.function.ObjLongConsumer;
 /**
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
-final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
+final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, CatchUp.Host {
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Each group gets at least this share of a bound. */
     private static final int FEWEST = 64;
+
+    final History history = new History(() -> machine(0));
+    final CatchUp catchUp;
 
     private final int count;
     private final NodeSettings settings;
@@ -54,7 +56,6 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
     private final FrameOutbox outbox;
     private final SharedInputs shared;
     private final Orphans orphans;
-    private final Wire wire;
     private final Probe<P> probe;
     private final LongFunction<?> joining;
     private final long seed;
@@ -96,11 +97,15 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
         this.context = context;
         this.journals = journals;
         this.outbox = outbox;
-        this.shared = new SharedInputs(
-                PidSet.all(context.n()).without(context.self()), share(count, settings.results()) + FEWEST, outbox);
-        this.orphans = new Orphans(context.n(), now);
+        PidSet peers = PidSet.all(context.n()).without(context.self());
+        this.shared = new SharedInputs(peers, outbox::add);
+        this.orphans = new Orphans(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
-        this.wire = blueprint.wire;
+        boolean tells = context.tells() && Regime.liars(blueprint.protocol, context.n()) == 0;
+        this.catchUp = new CatchUp(peers, tells, history, undecided, this);
+        if (settings.sharesInputs()) {
+            catchUp.start();
+        }
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
         this.joining = inputs == null
@@ -177,13 +182,12 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
     }
 
     void recover(int group, Recovered kept) {
-        kept.used().forEachRange(heard::add);
+        kept.used().forEachRange((first, last) -> started(group, first, last));
         recovered = Math.max(recovered, kept.live().size());
         machine(group).recover(kept, instance -> open(new Name(group, instance), null, settings.self()), now);
         bar(machine(group));
         if (settings.sharesInputs()) {
             kept.live().keySet().forEach(instance -> orphans.add(new Name(group, instance)));
-            kept.results().forEach((instance, result) -> shareResult(new Name(group, instance), result));
         }
     }
 
@@ -191,6 +195,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
     void admit(InstanceSet except) {
         barred = except;
         heard.addAll(except);
+        history.bar(except);
         List.copyOf(undecided.values()).forEach(this::start);
     }
 
@@ -225,7 +230,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
             return;
         }
         boolean over = isAdmitted() && machine(group).hasUsed(instance);
-        boolean hasQuota = settings.sharesInputs() && origin != settings.self() && undecided.hasRoomFor(origin, instance);
+        boolean hasQuota =
+                settings.sharesInputs() && origin != settings.self() && undecided.hasRoomFor(origin, instance);
         if (!over && (hasQuota || undecided.hasRoom(name, isAdmitted(), now))) {
             it = open(name, input, origin);
             invariants.proposalOpens(undecided.size(), 2L * settings.mostInstances());
@@ -261,7 +267,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
             return;
         }
         invariants.starts(it.name.instance(), barred);
-        heard.add(it.name.instance(), it.name.instance());
+        started(it.name.group(), it.name.instance(), it.name.instance());
         share(it, it.input);
         machine.start(it.name.instance(), it.input, it, now);
     }
@@ -272,21 +278,25 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
         }
     }
 
-    /** A journal has no inputs, so a result is offered in their place. If outputs agree, no input can change it. */
-    private void shareResult(Name name, Object result) {
-        if (settings.sharesInputs() && context.tells() && isInput(name, result)) {
-            shared.offer(name, result, false, now);
-            shared.ended(name, result);
-        }
+    private void started(int group, long first, long last) {
+        heard.add(first, last);
+        history.started(group, first, last);
     }
 
-    private boolean isInput(Name name, Object value) {
-        try {
-            wire.input(settings.self(), name.group(), name.instance(), value);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+    @Override
+    public void learn(int from, long instance, Object result) {
+        started(0, instance, instance);
+        machine(0).learn(instance, from, result, open(new Name(0, instance), null, settings.self()), now);
+    }
+
+    @Override
+    public boolean recaps(int peer) {
+        return outbox.recaps(peer);
+    }
+
+    @Override
+    public boolean send(int to, Recap part) {
+        return outbox.add(to, part);
     }
 
     void repeatOffers() {
@@ -322,23 +332,17 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
         }
     }
 
-    /** A shared input for an instance that is over here goes back to its sender, which then stops offering it. */
     void receive(int from, Frame.Input input) {
-        if (input.process() == from) {
-            shared.taken(from, input.group(), input.instance());
-        } else if (input.process() == settings.self()) {
+        if (input.process() == settings.self()) {
             propose(input.group(), input.instance(), input.value(), null, from);
-            if (settings.sharesInputs()
-                    && isAdmitted()
-                    && machine(input.group()).hasUsed(input.instance())
-                    && undecided.get(new Name(input.group(), input.instance())) == null) {
-                shared.acknowledge(from, input, this::results);
-            }
         }
     }
 
     /** Lets timers run out. Returns whether messages or outcomes wait for a flush. */
     boolean tick() {
+        if (isAdmitted()) {
+            catchUp.tick(suspected, now);
+        }
         boolean gathered = false;
         for (MemberMachine<P> machine : active) {
             if (machine.nextTick() <= now) {
@@ -392,10 +396,6 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
         return all;
     }
 
-    History history(int group) {
-        return new History(machine(group));
-    }
-
     InstanceSet heard() {
         return heard;
     }
@@ -429,10 +429,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P> {
     @Override
     public void ended(Undecided<P> it, Reply reply) {
         invariants.hasOutcome(reply.instance(), undecided.remove(it));
-        shared.ended(it.name, reply.isResult() ? reply.value() : null);
-        if (reply.isResult() && it.input == null) {
-            shareResult(it.name, reply.value());
-        }
+        shared.withdraw(it.name);
         if (reply.isResult()) {
             invariants.resultLeaves(reply.instance());
         }

@@ -3,6 +3,7 @@ package dev.earshot.runtime.node;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.instances.History;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
@@ -317,9 +318,14 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         return groups.results();
     }
 
-    /** What it knows of the instances of a group; empty until it is admitted. */
-    public Optional<History> history(int group) {
-        return groups.isAdmitted() ? Optional.of(groups.history(group)) : Optional.empty();
+    /** What it knows of the instances of group 0; empty until it is admitted. */
+    public Optional<History> history() {
+        return groups.isAdmitted() ? Optional.of(groups.history) : Optional.empty();
+    }
+
+    /** From now on it asks its peers for the results of group 0 that it has missed, as when it shares inputs. */
+    public void learnMissedResults() {
+        groups.catchUp.start();
     }
 
     /** Whether it takes no part in the instance, since an earlier incarnation may have. */

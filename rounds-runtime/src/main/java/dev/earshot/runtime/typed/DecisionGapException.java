@@ -2,7 +2,7 @@ package dev.earshot.runtime.typed;
 
 /**
  * A stream lacks decisions that its member has forgotten or never learned. Instances between the first and the last
- * of them may have been delivered.
+ * of them may have been delivered, or never decided.
  *
  * @since 0.6.0
  */

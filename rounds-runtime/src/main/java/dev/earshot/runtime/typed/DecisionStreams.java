@@ -1,30 +1,51 @@
 package dev.earshot.runtime.typed;
 
 import akka.stream.BufferOverflowException;
+import dev.earshot.runtime.instances.History;
 import dev.earshot.runtime.node.Decision;
-import dev.earshot.runtime.node.History;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.wire.InstanceSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * The streams that read a member's decisions, each with a bounded backlog. One start of the member hands this object to
  * the next. So each result that becomes durable is published, or is looked up after the restart, or is named as a gap.
  */
 final class DecisionStreams<O> {
-    /** The retained decisions with which a stream starts enlarge its buffer. */
-    private record Reader<O>(Subscription<?, O> stream, int retained) {
+    private static final class Reader<O> {
+        final Subscription<?, O> stream;
+
+        /** The instances that the stream has got or does not need. Kept only if it outlives restarts. */
+        InstanceSet served;
+
+        /** The retained decisions with which a stream starts enlarge its buffer. */
+        int retained;
+
+        Reader(Subscription<?, O> stream) {
+            this.stream = stream;
+            this.served = InstanceSet.exact(1, stream.first().orElse(1) - 1);
+        }
+
         int backlog() {
             return stream.queue().size() - retained;
         }
 
         boolean outlivesRestarts() {
             return stream.first().isPresent();
+        }
+
+        boolean lacks(Decision<?> decision) {
+            return !served.contains(decision.instance(), decision.instance());
+        }
+
+        void offer(Decision<O> decision) {
+            stream.offer(decision);
+            if (outlivesRestarts()) {
+                served.add(decision.instance(), decision.instance());
+            }
         }
     }
 
@@ -38,16 +59,15 @@ final class DecisionStreams<O> {
     /** Results that wait for their sync. */
     private final Deque<Decision<O>> staged = new ArrayDeque<>();
 
-    /** Instances that have ended without a published result. */
-    private final SortedSet<Long> unpublished = new TreeSet<>();
-
     /** How many streams a restart has failed that were not run again, and the lowest instance that they have missed. */
     private int interrupted;
 
     private long firstMissed = Long.MAX_VALUE;
 
-    /** Whether the member has started without its journal, and the readers have not been told what that has lost. */
-    private boolean amnesic;
+    private boolean restarted;
+
+    /** The revision of the history in which the readers had no gap; -1 if they must be checked anyway. */
+    private long checked = -1;
 
     /** The limit leaves room for the results of the proposals that were accepted before the buffer was full. */
     DecisionStreams(String member, int buffer, int results, int mostOpen) {
@@ -63,60 +83,55 @@ final class DecisionStreams<O> {
         waiting.add(stream);
     }
 
-    void startedWithoutJournal() {
-        amnesic = true;
-    }
-
-    /** Settles unpublished instances, and starts new streams. All results of the machine must be durable. */
+    /** Starts new streams, and fails those that have a gap. All results of the machine must be durable. */
     void catchUp(NodeMachine<?> machine) {
-        if (amnesic || !waiting.isEmpty() || !unpublished.isEmpty()) {
-            machine.history(0).ifPresent(history -> {
-                if (amnesic) {
-                    amnesic = false;
-                    readers.removeIf(reader -> failIfLost(reader.stream(), history));
-                }
-                settle(history);
-                waiting.forEach(stream -> start(stream, machine.results(), history));
-                waiting.clear();
-            });
+        History history = machine.history().orElse(null);
+        if (history == null || (history.revision() == checked && waiting.isEmpty())) {
+            return;
         }
-    }
-
-    private void settle(History history) {
-        for (long instance : unpublished) {
-            Object result = history.result(instance);
-            if (result != null) {
-                publish(decision(instance, result));
-            }
-        }
-        unpublished.removeIf(instance -> !history.isLost(instance));
-        readers.removeIf(reader -> {
-            SortedSet<Long> lost = unpublished.tailSet(reader.stream().first().orElse(Long.MAX_VALUE));
-            if (!lost.isEmpty()) {
-                reader.stream().fail(new DecisionGapException(member, lost.first(), lost.last()));
-            }
-            return !lost.isEmpty();
-        });
-        unpublished.clear();
-    }
-
-    private void start(Subscription<?, O> stream, List<Decision<Object>> results, History history) {
         dropEnded();
-        var retained =
-                results.stream().filter(it -> stream.wants(it.instance())).toList();
-        retained.forEach(it -> stream.offer(decision(it.instance(), it.value())));
-        if (!failIfLost(stream, history)) {
-            readers.add(new Reader<>(stream, retained.size()));
+        if (restarted) {
+            restarted = false;
+            readers.removeIf(reader -> !lacking(reader, machine).stream().allMatch(it -> deliver(it, reader)));
         }
-        if (stream.first().isEmpty() && interrupted > 0 && --interrupted == 0) {
-            firstMissed = Long.MAX_VALUE;
+        waiting.forEach(stream -> start(new Reader<>(stream), machine, history));
+        waiting.clear();
+        if (readers.stream().anyMatch(Reader::outlivesRestarts)) {
+            machine.learnMissedResults();
         }
+        readers.removeIf(reader -> reader.outlivesRestarts() && failIfLost(reader, history));
+        checked = history.revision();
     }
 
-    private boolean failIfLost(Subscription<?, O> stream, History history) {
-        InstanceSet lost = history.lostFrom(stream.first().orElse(firstMissed));
+    private List<Decision<O>> lacking(Reader<O> reader, NodeMachine<?> machine) {
+        return machine.results().stream()
+                .filter(reader::lacks)
+                .map(it -> decision(it.instance(), it.value()))
+                .toList();
+    }
+
+    private void start(Reader<O> reader, NodeMachine<?> machine, History history) {
+        List<Decision<O>> retained = lacking(reader, machine);
+        retained.forEach(reader::offer);
+        reader.retained = retained.size();
+        if (!reader.outlivesRestarts() && interrupted > 0) {
+            InstanceSet lost = history.lostOf(InstanceSet.exact(firstMissed, Long.MAX_VALUE));
+            firstMissed = --interrupted == 0 ? Long.MAX_VALUE : firstMissed;
+            if (lost.runs() > 0) {
+                reader.stream.fail(new DecisionGapException(member, lost.first(0), lost.highest()));
+                return;
+            }
+        }
+        readers.add(reader);
+    }
+
+    /** The gap begins at the lowest instance that the stream lacks, since its reader goes on above the gap. */
+    private boolean failIfLost(Reader<O> reader, History history) {
+        InstanceSet lacking = reader.served.complement().without(history.skipped());
+        reader.served = lacking.complement();
+        InstanceSet lost = history.lostOf(lacking);
         if (lost.runs() > 0) {
-            stream.fail(new DecisionGapException(member, lost.first(0), lost.highest()));
+            reader.stream.fail(new DecisionGapException(member, lacking.first(0), lost.highest()));
         }
         return lost.runs() > 0;
     }
@@ -127,7 +142,7 @@ final class DecisionStreams<O> {
     }
 
     private void dropEnded() {
-        readers.removeIf(reader -> reader.stream().ended().isDone());
+        readers.removeIf(reader -> reader.stream.ended().isDone());
     }
 
     boolean isBehind() {
@@ -140,8 +155,8 @@ final class DecisionStreams<O> {
         staged.add(decision(instance, result));
     }
 
-    void endedWithoutResult(long instance) {
-        unpublished.add(instance);
+    void endedWithoutResult() {
+        checked = -1;
     }
 
     /** The oldest staged result is durable. */
@@ -151,7 +166,7 @@ final class DecisionStreams<O> {
 
     private void publish(Decision<O> decision) {
         dropEnded();
-        readers.removeIf(reader -> reader.stream().wants(decision.instance()) && !deliver(decision, reader));
+        readers.removeIf(reader -> reader.stream.wants(decision.instance()) && !deliver(decision, reader));
         missed(decision.instance());
     }
 
@@ -163,11 +178,11 @@ final class DecisionStreams<O> {
 
     private boolean deliver(Decision<O> decision, Reader<O> reader) {
         if (reader.backlog() < limit) {
-            reader.stream().offer(decision);
+            reader.offer(decision);
             return true;
         }
-        reader.stream()
-                .fail(new BufferOverflowException("the stream fell " + limit + " decisions behind, and lacks instance "
+        reader.stream.fail(
+                new BufferOverflowException("the stream fell " + limit + " decisions behind, and lacks instance "
                         + decision.instance()
                         + " and all that were decided later; resume it with decisionsFrom, or raise stream-buffer"));
         return false;
@@ -177,14 +192,13 @@ final class DecisionStreams<O> {
     boolean interrupt(RuntimeException reason, boolean restarts) {
         dropEnded();
         int before = readers.size();
-        readers.removeIf(reader -> ends(reader.stream(), reason, restarts));
+        readers.removeIf(reader -> ends(reader.stream, reason, restarts));
         waiting.removeIf(stream -> ends(stream, reason, restarts));
         interrupted += before - readers.size();
         // a sync that has failed may have stored them
-        for (Decision<O> decision : staged) {
-            unpublished.add(decision.instance());
-            missed(decision.instance());
-        }
+        staged.forEach(decision -> missed(decision.instance()));
+        restarted = true;
+        checked = -1;
         staged.clear();
         return restarts && interrupted + readers.size() + waiting.size() > 0;
     }

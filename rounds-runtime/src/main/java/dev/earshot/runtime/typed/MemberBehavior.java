@@ -189,13 +189,12 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Every decision of a member in the instances from this one on, or a failure that names the gap. The stream goes on
-     * when a supervisor restarts the member, and may then repeat decisions. They are not ordered by instance. A member
-     * decides only instances that it has heard of. With {@link #sharingProposals}, the others tell it of those that it
-     * has missed and they retain. Otherwise propose in such an instance, and it learns the result.
+     * Every decision of the group in the instances from this one on, or a failure that names the gap. The stream goes on
+     * when a supervisor restarts the member, and may then repeat decisions. They are not ordered by instance. From its
+     * first such stream on, a member learns from the others the decisions that it has missed.
      *
      * <p>The stream delivers its backlog before it fails. It fails when the member stops, with a
-     * {@link DecisionGapException} if the member has lost such an instance, and on overflow like {@link #decisions}.
+     * {@link DecisionGapException} if the member cannot get a decision, and on overflow like {@link #decisions}.
      * The member rejects proposals while the stream is behind by {@code stream-buffer}, or by half of {@code results}.
      *
      * @param first the lowest instance that the reader has not processed; 1 at first

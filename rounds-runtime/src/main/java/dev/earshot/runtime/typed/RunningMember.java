@@ -244,9 +244,6 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         } else {
             // what the journal holds is known to be durable only after this turn
             started = true;
-            if (machine.isNew()) {
-                streams.startedWithoutJournal();
-            }
             machine.start();
             waker.wake();
         }
@@ -338,7 +335,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
             streams.stage(reply.instance(), reply.value());
             held.add(streams::publishNext);
         } else {
-            streams.endedWithoutResult(reply.instance());
+            streams.endedWithoutResult();
         }
     }
 

@@ -31,6 +31,20 @@ public final class InstanceSet {
     private long[] bounds = new long[4];
 
     private int runs;
+    private int mostRuns = MOST_RUNS;
+
+    /** The numbers from first to last, as a set that closes no gap by itself. */
+    public static InstanceSet exact(long first, long last) {
+        InstanceSet set = new InstanceSet();
+        set.mostRuns = Integer.MAX_VALUE;
+        set.add(first, last);
+        return set;
+    }
+
+    /** An empty set that closes no gap by itself. */
+    public static InstanceSet exact() {
+        return exact(1, 0);
+    }
 
     /** The numbers from 1 to this one. */
     public static InstanceSet upTo(long last) {
@@ -101,7 +115,7 @@ public final class InstanceSet {
             high = Math.max(high, last(to));
         }
         replace(from, to, low, high);
-        if (runs > MOST_RUNS) {
+        if (runs > mostRuns) {
             closeSmallestGap();
         }
     }
@@ -111,6 +125,38 @@ public final class InstanceSet {
         for (int run = 0; run < other.runs; run++) {
             add(other.first(run), other.last(run));
         }
+    }
+
+    /** An exact set of the numbers that the other lacks. */
+    public InstanceSet without(InstanceSet other) {
+        InstanceSet rest = exact();
+        for (int run = 0; run < runs; run++) {
+            long low = first(run);
+            for (int cut = other.runFrom(low); cut < other.runs && other.first(cut) <= last(run); cut++) {
+                rest.add(low, other.first(cut) - 1);
+                low = other.last(cut) + 1;
+            }
+            rest.add(low, last(run));
+        }
+        return rest;
+    }
+
+    /** An exact set of the numbers that both have. */
+    public InstanceSet and(InstanceSet other) {
+        return without(without(other));
+    }
+
+    /** An exact set of all other instance numbers. */
+    public InstanceSet complement() {
+        return upTo(Wire.LAST_INSTANCE).without(this);
+    }
+
+    /** Closes the lowest gaps until at most so many runs remain. Returns this set. */
+    public InstanceSet coarsen(int most) {
+        if (runs > most) {
+            replace(0, runs - most + 1, first(0), last(runs - most));
+        }
+        return this;
     }
 
     /** Puts one run in the place of those from {@code from} to before {@code to}. */
@@ -150,7 +196,10 @@ public final class InstanceSet {
     }
 
     static InstanceSet read(ByteReader in) {
-        InstanceSet set = new InstanceSet();
+        return read(in, new InstanceSet());
+    }
+
+    static InstanceSet read(ByteReader in, InstanceSet set) {
         for (int left = in.readLength(); left > 0; left--) {
             long first = in.readNumber(1, Wire.LAST_INSTANCE);
             set.add(first, in.readNumber(first, Wire.LAST_INSTANCE));

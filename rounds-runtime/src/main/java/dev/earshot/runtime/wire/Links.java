@@ -51,6 +51,8 @@ public final class Links {
 
         Token given = Token.NONE;
         Token taken = Token.NONE;
+        /** The highest version of both, unless the other speaks only wire 1. */
+        int version = 2;
         /** Whether the other has accepted this incarnation, and on wire 2 this start. */
         boolean accepted;
 
@@ -162,7 +164,7 @@ public final class Links {
      * The version of the wire that it speaks with the process.
      */
     public int version(int process) {
-        return links[process].mark.id() == 0 ? 1 : Wire.LATEST;
+        return links[process].mark.id() == 0 ? 1 : links[process].version;
     }
 
     /** The token that frames for the process must carry. */
@@ -233,6 +235,9 @@ public final class Links {
         if (more != null && !adopts(from, more)) {
             link.answer = new Answer(hello.offered(), link.incarnation, link.demanded.highest());
             return false;
+        }
+        if (more != null) {
+            link.version = Math.min(Wire.LATEST, more.version());
         }
         link.helloDue |= !link.taken.matches(hello.offered());
         link.taken = hello.offered();

@@ -29,7 +29,7 @@ public final class Wire {
     /** The first byte of every hello and greeting, which all releases read. */
     public static final int VERSION = 1;
     /** The highest version that this release speaks. Two members use the highest that both speak. */
-    public static final int LATEST = 2;
+    public static final int LATEST = 3;
     /** No header of a frame has more bytes. */
     public static final int LARGEST_HEADER = 46;
     /** Instances are numbered from 1 to this. */
@@ -42,6 +42,12 @@ public final class Wire {
     private static final int INPUT = 2;
     private static final int STATUS = 3;
     private static final int REPLY = 4;
+    private static final int QUESTION = 5;
+    private static final int RESULT = 6;
+    private static final int ANSWER = 7;
+
+    /** The first byte of the frames of wires 2 and 3. */
+    private static final int STAMPED = 2;
 
     private static final Reply.Kind[] KINDS = Reply.Kind.values();
     private static final Codec<String> TEXT = Codec.of(String.class);
@@ -96,9 +102,9 @@ public final class Wire {
         writeSender(from, token, out);
     }
 
-    /** Begins a frame of wire 2; messages and inputs follow. */
+    /** Begins a frame of wire 2 or 3; parts follow. */
     public static void writeHeader(int from, Token token, Stamp stamp, ByteWriter out) {
-        out.writeByte(LATEST);
+        out.writeByte(STAMPED);
         writeSender(from, token, out);
         out.writeNumber(stamp.id());
         out.writeNumber(stamp.position());
@@ -125,6 +131,17 @@ public final class Wire {
             out.writeNumber(input.group());
             out.writeNumber(input.instance());
             inputs.write(input.value(), out);
+        } else if (part instanceof Recap.Question question) {
+            out.writeByte(QUESTION);
+            question.missing().write(out);
+        } else if (part instanceof Recap.Result result) {
+            out.writeByte(RESULT);
+            out.writeNumber(result.instance());
+            outputs.write(result.value(), out);
+        } else if (part instanceof Recap.Answer answer) {
+            out.writeByte(ANSWER);
+            List.of(answer.held(), answer.forgotten(), answer.barred()).forEach(set -> set.write(out));
+            out.writeNumber(answer.floor());
         } else if (part instanceof Trailer trailer) {
             trailers.write(trailer, out);
         } else {
@@ -140,7 +157,7 @@ public final class Wire {
      */
     public Frame read(byte[] bytes, BiPredicate<Integer, Token> proved) {
         ByteReader in = new ByteReader(bytes);
-        int version = readVersion(in, LATEST);
+        int version = readVersion(in, STAMPED);
         int from = (int) in.readNumber(0, n - 1);
         Token token = new Token(in.readNumber(), in.readNumber());
         List<Frame.Part> parts = new ArrayList<>();
@@ -148,7 +165,7 @@ public final class Wire {
             parts.add(new Stamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
-            int kind = in.readChoice(INPUT);
+            int kind = in.readChoice(version == VERSION ? INPUT : ANSWER);
             if (kind == HELLO) {
                 if (version > VERSION) {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
@@ -161,9 +178,24 @@ public final class Wire {
                 throw new MalformedException("it claims to be from p" + from + ", without the token of p" + from
                         + "; that is usual just after a start");
             }
-            parts.add(kind == INPUT ? readInput(in) : readMessages(in));
+            parts.add(readPart(kind, in));
         }
         return new Frame(from, token, parts);
+    }
+
+    private Frame.Part readPart(int kind, ByteReader in) {
+        return switch (kind) {
+            case MESSAGES -> readMessages(in);
+            case INPUT -> readInput(in);
+            case QUESTION -> new Recap.Question(readSet(in));
+            case RESULT -> new Recap.Result(in.readNumber(1, LAST_INSTANCE), outputs.read(in));
+            case ANSWER -> new Recap.Answer(readSet(in), readSet(in), readSet(in), in.readNumber(0, LAST_INSTANCE));
+            default -> throw new MalformedException("it has a part for clients");
+        };
+    }
+
+    private static InstanceSet readSet(ByteReader in) {
+        return InstanceSet.read(in, InstanceSet.exact());
     }
 
     private static int readVersion(ByteReader in, int highest) {
@@ -205,9 +237,13 @@ public final class Wire {
      * @throws IllegalArgumentException if they cannot
      */
     public Frame.Input input(int process, int group, long instance, Object value) {
-        if (group < 0 || group >= groups || instance < 1 || instance > LAST_INSTANCE) {
-            throw new IllegalArgumentException("there is no instance " + instance + " of group " + group
-                    + "; groups are numbered from 0 to " + (groups - 1) + ", and instances from 1 to 2^62");
+        if (instance < 1 || instance > LAST_INSTANCE) {
+            throw new IllegalArgumentException(
+                    "cannot propose in instance " + instance + "; choose an instance number from 1 to 2^62");
+        }
+        if (group < 0 || group >= groups) {
+            throw new IllegalArgumentException("cannot propose in group " + group + "; the setting groups is " + groups
+                    + ", and groups are numbered from 0");
         }
         byte[] bytes;
         try {

@@ -63,7 +63,7 @@ class InvariantsTest {
     }
 
     private Map<?, ?> undecided() {
-        return (Map<?, ?>) part(groups(), "undecided");
+        return (Map<?, ?>) part(groups(), "undecided", "undecided");
     }
 
     private void changeTheJournal() {
@@ -134,7 +134,7 @@ class InvariantsTest {
 
     @Test
     void back_pressure_that_miscounts() {
-        set(groups(), "undecided", new LinkedHashMap<Object, Object>() {
+        set(part(groups(), "undecided"), "undecided", new LinkedHashMap<Object, Object>() {
             private static final long serialVersionUID = 1L;
 
             @Override

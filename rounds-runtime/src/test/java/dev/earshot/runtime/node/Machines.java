@@ -3,6 +3,7 @@ package dev.earshot.runtime.node;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -41,6 +43,7 @@ final class Machines {
     final List<Mail> sent = new ArrayList<>();
     Predicate<Mail> lost = mail -> false;
     Runnable afterOutcome = () -> {};
+    ObjIntConsumer<Reply> outcomes = (reply, p) -> {};
     Runnable afterSync = () -> {};
     int mostInstances = 8;
     int results = 64;
@@ -113,6 +116,7 @@ final class Machines {
 
             @Override
             public void outcome(Reply reply, long nanos) {
+                outcomes.accept(reply, p);
                 afterOutcome.run();
             }
 
@@ -121,6 +125,10 @@ final class Machines {
                 afterSync.run();
             }
         };
+    }
+
+    InstanceSet lostAt(int p) {
+        return get(p).history().orElseThrow().lostOf(InstanceSet.exact().complement());
     }
 
     void crash(int... processes) {

@@ -4,6 +4,7 @@ import static dev.earshot.runtime.wire.Reply.Kind.ABSENT;
 import static dev.earshot.runtime.wire.Reply.Kind.BUSY;
 import static dev.earshot.runtime.wire.Wire.LAST_INSTANCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.wire.Reply;
 import java.util.Arrays;
@@ -180,5 +181,13 @@ class NodeMachineTest {
 
         assertThat(waiting)
                 .allSatisfy(it -> assertThat(it).extracting(Reply::value).containsExactly(7));
+    }
+
+    @Test
+    void a_proposal_out_of_range_is_told_which_number_is_wrong() {
+        assertThatThrownBy(() -> Machines.BLUEPRINT.wire().input(0, 0, 0, 7))
+                .hasMessage("cannot propose in instance 0; choose an instance number from 1 to 2^62");
+        assertThatThrownBy(() -> Machines.BLUEPRINT.wire().input(0, 2, 1, 7))
+                .hasMessage("cannot propose in group 2; the setting groups is 2, and groups are numbered from 0");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -84,7 +85,7 @@ class SharedInputsTest {
     void a_member_that_was_away_too_long_learns_where_its_gap_begins_and_the_offers_end() {
         decideWithoutP0(200);
 
-        assertThat(group.get(0).history(0).orElseThrow().lostFrom(1).first(0)).isOne();
+        assertThat(group.lostAt(0)).hasToString("up to 136");
         assertThat(group.get(0).results()).hasSize(64).isEqualTo(group.get(1).results());
         assertThat(offersOfTheNextSecond()).isZero();
     }
@@ -121,13 +122,12 @@ class SharedInputsTest {
     }
 
     @Test
-    void a_restart_offers_only_a_few_results_to_peers_that_have_all() {
+    void a_restart_offers_nothing_to_peers_that_have_all() {
         decide2000WithRoomForAll(0, 1, 2);
         // the next sync stores that they have ended
         group.decide(2001, 7);
         group.start(1);
 
-        assertThat(offersOfTheNextSecond()).isEqualTo(4 * 256);
         assertThat(offersOfTheNextSecond()).isZero();
     }
 
@@ -159,6 +159,25 @@ class SharedInputsTest {
         group.lost = mail -> true;
         fillP1AndRestartIt();
         group.lost = mail -> false;
+        group.run(30_000);
+        group.propose(1, 0, 100, 7);
+        group.run(1000);
+        var replies = group.propose(1, 0, 100, 7);
+        group.run(1000);
+
+        assertThat(replies).extracting(Reply::value).containsExactly(7);
+    }
+
+    @Test
+    void resumed_instances_give_way_when_the_only_peer_that_had_them_is_gone() {
+        group.crash(0);
+        fillP1AndRestartIt();
+        group.start(2);
+        group.lost = mail -> mail.from() == 1 && mail.frame()[0] != Wire.VERSION;
+        group.run(5000);
+        group.crash(2);
+        group.lost = mail -> false;
+        group.start(0);
         group.run(30_000);
         group.propose(1, 0, 100, 7);
         group.run(1000);

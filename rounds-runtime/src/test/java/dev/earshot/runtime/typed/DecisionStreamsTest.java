@@ -153,7 +153,7 @@ class DecisionStreamsTest {
                 .cause()
                 .isInstanceOfSatisfying(
                         DecisionGapException.class,
-                        gap -> assertThat(gap.first()).isOne());
+                        gap -> assertThat(gap.first()).isEqualTo(2));
     }
 
     @Test

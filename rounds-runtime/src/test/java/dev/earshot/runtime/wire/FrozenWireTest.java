@@ -104,6 +104,16 @@ class FrozenWireTest {
     }
 
     @Test
+    void recaps() throws IOException {
+        assertThat(parts(3, "recap"))
+                .containsExactly(
+                        STAMP,
+                        new Recap.Question(demanded().complement()),
+                        new Recap.Result(301, "d"),
+                        new Recap.Answer(InstanceSet.exact(301, 301), demanded(), InstanceSet.upTo(3), 40));
+    }
+
+    @Test
     void greetings() throws IOException {
         Greeting first = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(1, "greeting")));
         Greeting second = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(2, "greeting")));
@@ -113,7 +123,7 @@ class FrozenWireTest {
         assertThat(first.release()).isEmpty();
         assertThat(second.release()).contains("0.2.0");
         assertThat(Greeting.of(1, IDENTITY).text().replaceFirst("release=.*", "release=0.2.0"))
-                .isEqualTo(second.text());
+                .isEqualTo(second.text().replace("wire=2", "wire=3"));
     }
 
     @Test

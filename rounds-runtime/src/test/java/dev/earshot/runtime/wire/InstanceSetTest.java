@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.BitSet;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -46,5 +47,26 @@ class InstanceSetTest {
         assertThat(set.frontier()).isEqualTo(1L << 61);
         set.add(1, Long.MAX_VALUE);
         assertThat(set.frontier()).isEqualTo(LAST_INSTANCE);
+    }
+
+    @Test
+    void exact_sets_are_subtracted_and_intersected_as_bit_sets_are() {
+        var random = new SplittableRandom(1);
+        for (int i = 0; i < 100; i++) {
+            BitSet a = random.ints(10L * i, 1, 600).collect(BitSet::new, BitSet::set, BitSet::or);
+            BitSet b = random.ints(random.nextInt(2000), 1, 600).collect(BitSet::new, BitSet::set, BitSet::or);
+
+            assertThat(exact(a.stream()).without(exact(b.stream())))
+                    .isEqualTo(exact(a.stream().filter(it -> !b.get(it))));
+            assertThat(exact(a.stream()).and(exact(b.stream())))
+                    .isEqualTo(exact(a.stream().filter(b::get)));
+        }
+        assertThat(exact(IntStream.of(2, 9, 11, 13)).coarsen(3)).hasToString("2 to 9, 11, 13");
+    }
+
+    private static InstanceSet exact(IntStream numbers) {
+        InstanceSet set = InstanceSet.exact();
+        numbers.forEach(it -> set.add(it, it));
+        return set;
     }
 }

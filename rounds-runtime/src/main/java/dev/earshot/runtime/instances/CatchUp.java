@@ -1,0 +1,178 @@
+package dev.earshot.runtime.instances;
+
+import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.Recap;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Learns the results that a member has missed in group 0, and finds the instances that its peers have lost. Questions
+ * and answers follow from the journals alone, so no restart or lost frame hides an instance.
+ *
+ * <p>A member has instances 1 to 10, and asks about all others. Its peers have decided up to 100, and retain the last
+ * 64 results. It learns 37 to 100, and its {@link History} has 11 to 36 as lost.
+ */
+public final class CatchUp {
+    private static final long SECOND = 1_000_000_000;
+    private static final long ANSWER_PATIENCE = 5 * SECOND;
+    private static final long STALLED = 10 * SECOND;
+    private static final int MOST_RESULTS = 256;
+    private static final int MOST_ANSWERED_RUNS = 4096;
+    private static final int MOST_UNASKED_RUNS = 2048;
+
+    /** The rest of the member. */
+    public interface Host {
+        /** Whether the peer speaks a wire with these parts. */
+        boolean recaps(int peer);
+
+        /** Returns false if no frame can hold the part. */
+        boolean send(int to, Recap part);
+
+        void learn(int from, long instance, Object result);
+    }
+
+    private record Received(int from, Recap part) {}
+
+    private final PidSet peers;
+    private final boolean tells;
+    private final History history;
+    private final OpenInstances<?> undecided;
+    private final Host host;
+    private final List<Received> received = new ArrayList<>();
+    private final Map<Integer, Recap.Answer> answers = new TreeMap<>();
+    private boolean asks;
+    private long nextQuestion = Long.MIN_VALUE;
+    private long firstAnswered;
+    private int runsAsked;
+    private int learned;
+
+    /** @param tells whether the result of one process stands for all */
+    public CatchUp(PidSet peers, boolean tells, History history, OpenInstances<?> undecided, Host host) {
+        this.peers = peers;
+        this.tells = tells;
+        this.history = history;
+        this.undecided = undecided;
+        this.host = host;
+    }
+
+    /** Until this is called, the member only answers. */
+    public void start() {
+        asks = true;
+    }
+
+    public void receive(int from, Recap part) {
+        received.add(new Received(from, part));
+    }
+
+    /** Call this after the proposals of a turn, so that learned instances take no place from them. */
+    public void tick(PidSet suspected, long now) {
+        boolean due =
+                now >= nextQuestion || learned >= MOST_RESULTS || history.known.runs() - runsAsked > MOST_UNASKED_RUNS;
+        if (due) {
+            ask(now);
+        }
+        for (Received it : received) {
+            if (it.part() instanceof Recap.Question question) {
+                answer(it.from(), question.missing());
+            } else if (it.part() instanceof Recap.Answer answer) {
+                firstAnswered = answers.isEmpty() ? now : firstAnswered;
+                answers.put(it.from(), answer);
+            } else if (it.part() instanceof Recap.Result result
+                    && tells
+                    && result.value() != null
+                    && !history.known.contains(result.instance(), result.instance())) {
+                learned++;
+                host.learn(it.from(), result.instance(), result.value());
+            }
+        }
+        received.clear();
+        if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
+            settle();
+        }
+    }
+
+    private void ask(long now) {
+        nextQuestion = now + SECOND;
+        learned = 0;
+        runsAsked = history.known.coarsen(History.MOST_RUNS).runs();
+        history.stalled = undecided(
+                it -> now - it.since > STALLED && history.machine.get().isDeserted(it.name.instance()));
+        history.revision++;
+        for (Pid peer : peers) {
+            if (asks && host.recaps(peer.index())) {
+                host.send(peer.index(), new Recap.Question(history.missing()));
+            }
+        }
+    }
+
+    private InstanceSet undecided(Predicate<Undecided<?>> chosen) {
+        InstanceSet set = InstanceSet.exact();
+        undecided.values().stream()
+                .filter(it -> it.name.group() == 0 && chosen.test(it))
+                .forEach(it -> set.add(it.name.instance(), it.name.instance()));
+        return set;
+    }
+
+    private void answer(int to, InstanceSet missing) {
+        MemberMachine<?> machine = history.machine.get();
+        InstanceSet known = missing.and(history.known);
+        InstanceSet held = undecided(it -> true).and(known).without(history.stalled);
+        InstanceSet ended = known.without(held);
+        Map<Long, Object> results = ended.runs() == 0 ? Map.of() : machine.results();
+        int left = MOST_RESULTS;
+        for (var result : results.entrySet()) {
+            long instance = result.getKey();
+            if (ended.contains(instance, instance)) {
+                // a result among the undecided is not durable yet
+                boolean later = left-- <= 0 || undecided.get(new Name(0, instance)) != null;
+                if (tells
+                        ? later || host.send(to, new Recap.Result(instance, result.getValue()))
+                        : machine.machine(instance).isPresent()) {
+                    held.add(instance, instance);
+                }
+            }
+        }
+        InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
+        host.send(
+                to, new Recap.Answer(held.coarsen(MOST_ANSWERED_RUNS), forgotten, history.barred, machine.usedUpTo()));
+    }
+
+    private boolean awaitsAnswer(PidSet suspected, long now) {
+        return now - firstAnswered < ANSWER_PATIENCE
+                && peers.stream()
+                        .anyMatch(it ->
+                                !answers.containsKey(it.index()) && !suspected.contains(it) && host.recaps(it.index()));
+    }
+
+    /** An instance that no peer holds is lost if one has forgotten it, or all are barred from it. */
+    private void settle() {
+        InstanceSet missing = history.missing();
+        InstanceSet unheld = missing;
+        InstanceSet unused = missing;
+        InstanceSet barred = answers.isEmpty() ? InstanceSet.exact() : missing;
+        long floor = history.machine.get().usedUpTo();
+        for (Recap.Answer answer : answers.values()) {
+            unheld = unheld.without(answer.held());
+            unused = unused.without(answer.held()).without(answer.forgotten());
+            barred = barred.and(answer.barred());
+            floor = Math.min(floor, answer.floor());
+        }
+        unused = unused.without(barred);
+        history.doubted = unheld.without(unused);
+        if (answers.size() == peers.size()) {
+            history.known.addAll(history.doubted);
+        }
+        if (2 * answers.size() >= peers.size()) {
+            InstanceSet open = history.missing().without(unused);
+            history.checked = Math.max(history.checked, open.runs() == 0 ? floor : Math.min(floor, open.first(0) - 1));
+        }
+        history.revision++;
+        answers.clear();
+    }
+}

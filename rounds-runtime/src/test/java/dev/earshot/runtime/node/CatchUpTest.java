@@ -1,0 +1,179 @@
+package dev.earshot.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.Recap;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CatchUpTest {
+    private Machines group = sharing(64, 8);
+
+    private static Machines sharing(int results, int mostInstances) {
+        Machines machines = new Machines();
+        machines.sharesInputs = true;
+        machines.results = results;
+        machines.mostInstances = mostInstances;
+        machines.start(0, 1, 2);
+        return machines;
+    }
+
+    private void decide(LongStream instances) {
+        int open = 0;
+        for (long instance : instances.toArray()) {
+            group.propose(1, 0, instance, 7);
+            if (++open % (group.mostInstances / 2) == 0) {
+                group.run(30);
+                group.sent.clear();
+            }
+        }
+        group.run(30_000);
+    }
+
+    private void missAtP2(LongStream instances) {
+        group.crash(2);
+        group.run(3000);
+        decide(instances);
+    }
+
+    @Test
+    void restarted_peers_name_what_they_have_forgotten_and_learned_results_are_durable() {
+        missAtP2(LongStream.rangeClosed(1, 200));
+        // the next sync stores that they have ended
+        decide(LongStream.of(201));
+        group.start(0, 1, 2);
+        group.run(3000);
+
+        assertThat(group.lostAt(2)).hasToString("up to 137");
+        group.crash(0, 1);
+        group.start(2);
+        assertThat(group.get(2).results()).hasSize(64);
+    }
+
+    @Test
+    void a_gap_that_the_numbering_has_closed_is_still_learned_and_unused_ones_are_not_lost() {
+        group = sharing(16_384, 1024);
+        missAtP2(LongStream.of(1));
+        group.lost = mail -> mail.from() == 2 && parts(mail).anyMatch(Recap.Question.class::isInstance);
+        group.start(2);
+        group.run(2100);
+        decide(LongStream.rangeClosed(1, 6000).map(i -> 3 * i));
+        assertThat(group.propose(2, 0, 1, 8)).extracting(Reply::kind).containsExactly(Reply.Kind.ABSENT);
+        group.lost = mail -> false;
+        group.run(3000);
+
+        assertThat(group.get(2).results()).hasSize(6001).startsWith(new Decision<>(0, 1, 7));
+        assertThat(group.lostAt(2)).hasToString("none");
+        assertThat(group.get(2).history().orElseThrow().skipped().runs()).isEqualTo(6000 - 4096);
+    }
+
+    @Test
+    void an_instance_that_only_a_silent_peer_can_know_is_lost_until_that_peer_answers() {
+        missAtP2(LongStream.of(1));
+        group.lost = mail -> parts(mail).anyMatch(Recap.class::isInstance);
+        group.loseJournal(0);
+        group.start(0, 2);
+        group.run(3000);
+        group.crash(1);
+        group.lost = mail -> false;
+        group.run(3000);
+        assertThat(group.lostAt(2)).hasToString("up to 1");
+
+        group.start(1);
+        group.run(3000);
+        assertThat(group.lostAt(2)).hasToString("none");
+        assertThat(group.get(2).results()).hasSize(1);
+    }
+
+    @Test
+    void a_peer_of_wire_2_is_not_asked() {
+        group.lost = mail -> {
+            boolean hello = mail.from() == 0 && mail.frame()[0] == Wire.VERSION;
+            if (hello) {
+                // a later entry replaces the version
+                group.deliver(new Machines.Mail(
+                        0, mail.to(), HexFormat.of().parseHex(HexFormat.of().formatHex(mail.frame()) + "020204")));
+            }
+            return hello;
+        };
+        group.sharesInputs = false;
+        group.start(0);
+        group.sent.clear();
+        group.run(3000);
+
+        assertThat(group.sent)
+                .filteredOn(mail -> parts(mail).anyMatch(Recap.class::isInstance))
+                .extracting(Machines.Mail::to)
+                .containsOnly(1, 2);
+        assertThat(group.decide(1, 7)).containsExactly(7, 7, 7);
+    }
+
+    private static Stream<Frame.Part> parts(Machines.Mail mail) {
+        return Machines.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true).parts().stream();
+    }
+
+    @Test
+    void after_overload_loss_and_crashes_each_decision_is_told_or_lost_and_all_members_go_on() {
+        for (int seed = 0; seed < Integer.getInteger("seeds", 4); seed++) {
+            group = sharing(64, 8);
+            Map<Long, Object> decided = new TreeMap<>();
+            List<InstanceSet> told =
+                    Stream.generate(InstanceSet::exact).limit(3).toList();
+            String name = "seed " + seed;
+            group.outcomes = (reply, p) -> {
+                if (reply.isResult()) {
+                    assertThat(decided.computeIfAbsent(reply.instance(), i -> reply.value()))
+                            .as(name)
+                            .isEqualTo(reply.value());
+                    assertThat((Integer) reply.value() / 3).as(name).isEqualTo(reply.instance());
+                    told.get(p).add(reply.instance(), reply.instance());
+                }
+            };
+            disturb(new SplittableRandom(seed));
+            group.run(60_000);
+
+            for (int p = 0; p < 3; p++) {
+                InstanceSet unknown = told.get(p).complement();
+                InstanceSet silent =
+                        unknown.without(group.get(p).history().orElseThrow().lostOf(unknown));
+                assertThat(decided.keySet().stream().filter(i -> silent.contains(i, i)))
+                        .as(name + ", p" + p)
+                        .isEmpty();
+                for (int tries = 0; tries < 10; tries++) {
+                    group.propose(p, 0, 10_000 + p, 3 * (10_000 + p));
+                    group.run(1000);
+                }
+                assertThat(decided.get(10_000L + p)).as(name + ", p" + p).isNotNull();
+            }
+        }
+    }
+
+    private void disturb(SplittableRandom random) {
+        int next = 1;
+        for (int phase = 0; phase < 12; phase++) {
+            int cut = random.nextInt(4);
+            int loss = random.nextInt(3) * random.nextInt(4);
+            group.lost = mail -> mail.from() == cut || mail.to() == cut || random.nextInt(10) < loss;
+            group.run(random.nextInt(2) * 2000);
+            for (int left = random.nextInt(300), pace = 2 + random.nextInt(60); left > 0; left--) {
+                int p = random.nextInt(3);
+                int instance = next++ + random.nextInt(5);
+                group.propose(p, 0, instance, 3 * instance + p);
+                group.run(random.nextInt(pace));
+            }
+            group.start(random.ints(random.nextInt(4), 0, 3).toArray());
+            group.sent.clear();
+        }
+        group.lost = mail -> false;
+    }
+}
