@@ -39,6 +39,17 @@ public final class InApplication {
         }
     }
 
+    /** The application's side of a row. It runs until the JVM exits. */
+    static Engine engine(String what, int inFlight) throws IOException {
+        if (what.equals("group")) {
+            var builder = Group.of(3, Algorithm.LAST_VOTING.protocol()).timeout(Duration.ofSeconds(1));
+            return new GroupEngine(builder.start(ActorSystem.create(Behaviors.empty(), "application")), inFlight);
+        }
+        Path folder = Files.createTempDirectory(Path.of("benchmarks", "target"), "journals");
+        return MembersEngine.actors(folder, what.equals("journals"), !what.equals("defaults"))
+                .inFlight(inFlight);
+    }
+
     private static void group(long nanos) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "application");
         try {

@@ -29,19 +29,28 @@ public final class Paired {
             "random LastVoting 5 1",
             "random OneThirdRule 5 100");
 
+    /** Rows of {@link InApplication}, for releases from 0.5.0 on. */
+    private static final List<String> AKKA_ROWS = List.of(
+            "akka-group LastVoting 3 1024",
+            "akka-members LastVoting 3 1024",
+            "akka-members LastVoting 3 1",
+            "akka-journals LastVoting 3 64",
+            "akka-defaults LastVoting 3 64");
+
     private static final int WARM_UP = 25;
     private static final int PAIRS = 40;
 
     private Paired() {}
 
-    /** Takes the other release's {@code earshot-cli.jar}. With a row after that, it measures that row in this JVM. */
+    /** Takes the other release's {@code earshot-cli.jar}. Then {@code akka} selects its rows, or a row is measured in this JVM. */
     public static void main(String[] args) throws ReflectiveOperationException, IOException, InterruptedException {
         if (args.length == 0 || !Files.isRegularFile(Path.of(args[0]))) {
             System.err.println("benchmarks/run paired: name the earshot-cli.jar of another release");
             System.exit(3);
         }
         String own = System.getProperty("java.class.path");
-        if (args.length > 1) {
+        boolean akka = args.length > 1 && args[1].equals("akka");
+        if (args.length > 1 && !akka) {
             // the other release has a logback.xml too, which Logback would report at length
             System.setProperty("logback.statusListenerClass", "ch.qos.logback.core.status.NopStatusListener");
             String[] row = args[1].split(" ");
@@ -53,7 +62,7 @@ public final class Paired {
         System.out.println("| engine | algorithm | n | in flight | CPU time, of the other release | quartiles |");
         System.out.println("|---|---|--:|--:|--:|--:|");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        for (String row : ROWS) {
+        for (String row : akka ? AKKA_ROWS : ROWS) {
             new ProcessBuilder(
                             java,
                             "-Xms1g",

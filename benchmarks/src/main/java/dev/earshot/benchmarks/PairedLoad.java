@@ -12,9 +12,11 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +25,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The work that {@link Paired} gives to each release. It uses only API that every release with a simulation has. */
+/** The work that {@link Paired} gives to each release. Only the rows of Akka need more than the API of the first simulation. */
 @NullMarked
 public final class PairedLoad {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -31,7 +33,10 @@ public final class PairedLoad {
     private PairedLoad() {}
 
     /** A function from a number of instances to the CPU nanoseconds of the thread that decides them. */
-    public static LongUnaryOperator of(String engine, String algorithm, int n, int inFlight) {
+    public static LongUnaryOperator of(String engine, String algorithm, int n, int inFlight) throws IOException {
+        if (engine.startsWith("akka-")) {
+            return onAllThreads(InApplication.engine(engine.substring("akka-".length()), inFlight));
+        }
         Protocol<?> protocol = algorithm.equals("LastVoting")
                 ? Protocol.of(LastVoting<Integer>::new)
                 : Protocol.of(OneThirdRule<Integer>::new);
@@ -41,6 +46,21 @@ public final class PairedLoad {
             case "constant" -> new Simulated<>(protocol, inputs, inFlight, Delay.of(Duration.ofMillis(5)));
             default -> new Simulated<>(protocol, inputs, inFlight, Delay.uniform(Duration.ZERO, Duration.ofMillis(10)));
         };
+    }
+
+    /** Scales a slice of 0.2 s. The JIT compiler and the collector, which both releases share, are not counted. */
+    private static LongUnaryOperator onAllThreads(Engine engine) {
+        return instances -> {
+            long before = cpuOfThreads();
+            long decided = engine.run(200_000_000);
+            return (cpuOfThreads() - before) * instances / decided;
+        };
+    }
+
+    private static long cpuOfThreads() {
+        return Arrays.stream(THREADS.getAllThreadIds())
+                .map(THREADS::getThreadCpuTime)
+                .sum();
     }
 
     private static final class InGroup implements LongUnaryOperator {
