@@ -30,6 +30,7 @@
     <module>specs</module>
     <module>rounds-runtime</module>
     <module>akka</module>
+    <module>databind</module>
     <module>verifier</module>
     <module>protocols</module>
     <module>replicated-log</module>

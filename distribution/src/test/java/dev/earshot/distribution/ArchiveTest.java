@@ -210,10 +210,11 @@ class ArchiveTest {
                         + " org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
 
         assertThat(Stream.of(Files.readString(work.resolve("made/jars")).split(File.pathSeparator, -1))
+                        .filter(file -> !file.endsWith(".pom"))
                         .map(jar -> Path.of(jar).getFileName().toString()))
                 .anyMatch(jar -> jar.startsWith("netty-handler-4.2."))
                 .anyMatch(jar -> jar.startsWith("jackson-core-"))
-                .noneMatch(jar -> jar.startsWith("jackson-databind-"))
+                .anyMatch(jar -> jar.startsWith("jackson-databind-"))
                 .isSubsetOf(prefix.resolve("lib/earshot/lib").toFile().list());
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 /** Earshot's own Maven artifacts, in the file repository that comes with this installation. */
 @NullMarked
 record Artifacts(Path repository) {
-    private static final List<String> POMS = List.of("earshot", "earshot-parent", "earshot-akka");
+    private static final List<String> POMS = List.of("earshot", "earshot-parent", "earshot-akka", "earshot-databind");
     private static final String CATALOGUE = "earshot-protocols";
     private static final String SOURCES = "-sources.jar";
     private static final List<String> MODULES = List.of(

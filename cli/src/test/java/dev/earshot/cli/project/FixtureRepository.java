@@ -39,6 +39,7 @@ public final class FixtureRepository {
             put(folder, "earshot", ".pom");
             put(folder, "earshot-parent", ".pom");
             put(folder, "earshot-akka", ".pom");
+            put(folder, "earshot-databind", ".pom");
             for (String module : List.of(
                     "specs", "rounds-runtime", "verifier", "protocols", "replicated-log", "cli", "maven-plugin")) {
                 for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {
