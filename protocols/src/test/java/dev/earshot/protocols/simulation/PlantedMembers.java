@@ -22,7 +22,9 @@ final class PlantedMembers extends ClassLoader {
     private static final String RUNTIME = "dev/earshot/runtime/";
     private static final String SIMULATION = "dev/earshot/protocols/simulation/";
     private static final List<String> RELOADED = Stream.concat(
-                    Stream.of("node/", "wire/", "journal/", "member/").map(RUNTIME::concat), Stream.of(SIMULATION))
+                    Stream.of("instances/", "node/", "wire/", "journal/", "member/")
+                            .map(RUNTIME::concat),
+                    Stream.of(SIMULATION))
             .toList();
 
     private record Site(String owner, String method, Edit edit, int number) {}
