@@ -9,7 +9,7 @@
   </parent>
   <artifactId>earshot-databind</artifactId>
   <packaging>pom</packaging>
-  <name>Jackson Databind for the verifier's users</name>
+  <name>Earshot dependency on Jackson Databind</name>
   <description>Programs may rely on the Databind that the verifier brings. Maven takes the nearest version of an artifact, so this further level lets the version of an application's own libraries win.</description>
 
   <dependencies>
