@@ -147,7 +147,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         header.addAll(List.of("runs", "decided"));
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
-        header.addAll(List.of("rounds", "messages", "decisions/s"));
+        header.addAll(List.of("rounds", "messages", "algorithm + signals + notices", "decisions/s"));
         rows.add(header);
         for (SettingSummary setting : summary.settings()
                 .subList(0, Math.min(MOST_LINES, summary.settings().size()))) {
@@ -174,6 +174,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                         .map(it -> number(it.estimate()))
                         .orElse(""));
             }
+            row.add(setting.messagesByPurpose(ExperimentAnswer::number));
             row.add(setting.throughput().map(it -> number(it.estimate())).orElse(""));
             rows.add(row);
         }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The keys of experiments that say how one instance runs, as options of a command. */
 public final class SettingOptions {
-    private static final EnumSet<Key> ELSEWHERE =
-            EnumSet.of(Key.PROTOCOL, Key.N, Key.INPUTS, Key.LOAD, Key.INSTANCES, Key.SYNCHRONY, Key.ENGINE);
+    private static final EnumSet<Key> ELSEWHERE = EnumSet.of(
+            Key.PROTOCOL, Key.N, Key.INPUTS, Key.LOAD, Key.INSTANCES, Key.DURATION, Key.SYNCHRONY, Key.ENGINE);
 
     /** Where a command has another default than experiments: on Akka messages take the time that they take. */
     private static final Map<String, Map<Key, String>> DEFAULTS =

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.model.Meter;
 import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -37,6 +38,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Coordinators coordinators;
     final MessageTypes types;
     final Timeouts timeouts;
+    /** Null unless a study measures the run. */
+    final Meter meter;
+
     final Counters counters = new Counters();
     /** How many rounds were closed, by cause and by the size of the heard-of set. */
     final long[] closed = new long[Cause.values().length];
@@ -79,6 +83,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {
         this.site = site;
+        this.meter = Site.of(site).meter();
         this.protocol = protocol;
         this.n = n;
         this.heardOf = new long[n + 1];

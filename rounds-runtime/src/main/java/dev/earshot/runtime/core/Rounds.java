@@ -716,6 +716,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             pacing.timer = Pacing.NEVER;
         }
         timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
+        if (context.meter != null) {
+            context.meter.armed(timeout);
+        }
         deadline = now + timeout;
         firstTimeout = firstTimeout == 0 ? timeout : firstTimeout;
         if (pace != null) {

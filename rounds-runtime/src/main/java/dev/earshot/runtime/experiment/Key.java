@@ -100,7 +100,7 @@ public enum Key {
             "load",
             "How instances follow each other",
             "sequential",
-            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second"),
+            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s"),
     /** How many instances a run has. */
     INSTANCES("instances", "How many instances a run has", "1", "a whole number from 1 on"),
     /** When a run is given up. */
@@ -146,7 +146,9 @@ public enum Key {
             "default",
             "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser"),
     /** Which release's rules the runtime follows. */
-    RULES("rules", "The release whose rules the runtime follows", "0.6", "0.6, or 0.5 to repeat an earlier study");
+    RULES("rules", "The release whose rules the runtime follows", "0.6", "0.6, or 0.5 to repeat an earlier study"),
+    /** For how long instances are proposed. */
+    DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s");
 
     /** Keys whose values may name a class or a file. */
     static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS, SYNCHRONISER);
@@ -164,7 +166,8 @@ public enum Key {
             START,
             JOURNAL,
             SUSPECT_AFTER,
-            SYNCHRONISER);
+            SYNCHRONISER,
+            DURATION);
 
     private final String word;
     private final String what;

@@ -9,6 +9,7 @@ import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
+import dev.earshot.runtime.model.Meter;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.Spelling;
@@ -22,11 +23,15 @@ import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /** A setting with its values read from their texts: what all its runs have in common. */
@@ -97,8 +102,32 @@ public record Parameters(
      *
      * @param window how many are under way at most; unlimited with a rate
      * @param rate how many arrive in a second; 0 if the next one comes when there is room
+     * @param steps the loads that take over, by their times in nanoseconds
      */
-    public record Load(int window, double rate) {
+    public record Load(int window, double rate, NavigableMap<Long, Load> steps) {
+        /** A load without steps. */
+        public Load(int window, double rate) {
+            this(window, rate, Collections.emptyNavigableMap());
+        }
+
+        /** The step that holds at this time. */
+        public Load at(long now) {
+            Map.Entry<Long, Load> step = steps.floorEntry(now);
+            return step == null ? this : step.getValue();
+        }
+
+        /** When the next step begins, or {@link Long#MAX_VALUE}. */
+        public long nextStep(long now) {
+            return Objects.requireNonNullElse(steps.higherKey(now), Long.MAX_VALUE);
+        }
+
+        /** The time of the next arrival. Arrivals have no memory, so a wait that crosses a step is drawn again. */
+        public long nextArrival(long now, RandomGenerator random) {
+            long wait = at(now).untilNext(random);
+            long step = nextStep(now);
+            return wait < step - now ? now + wait : step == Long.MAX_VALUE ? step : nextArrival(step, random);
+        }
+
         /** The time until the next arrival in nanoseconds, if instances arrive at a rate. */
         public long untilNext(RandomGenerator random) {
             return Math.max(1, (long) (1e9 * (-StrictMath.log(1 - random.nextDouble()) / rate)));
@@ -150,12 +179,21 @@ public record Parameters(
     /** A simulation with the drawn faults, in which no instance has started. */
     public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
             Protocol<P> algorithm, Drawn drawn, RandomGenerator random) {
+        return simulation(algorithm, drawn, random, Optional.empty());
+    }
+
+    /** The same; with a meter it is the run of a study, which sends notices as the engine akka does. */
+    public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
+            Protocol<P> algorithm, Drawn drawn, RandomGenerator random, Optional<Meter> meter) {
         Faults faults = Faults.seeded(random.nextLong())
                 .aligned(design.paired())
                 .network(network)
                 .clocks(drawn.clocks());
         sync.ifPresent(faults::journals);
-        Simulation<P> simulation = new Simulation<>(algorithm, n, policy(), faults, random.nextLong());
+        meter.ifPresent(faults::metered);
+        boolean likeGroup = meter.isPresent() && !design.former();
+        Simulation<P> simulation = new Simulation<>(
+                algorithm, n, policy(), faults, random.nextLong(), UnaryOperator.identity(), likeGroup);
         suspectAfter.ifPresent(simulation::suspectAfter);
         simulation.plan(drawn.incidents());
         return simulation;
@@ -225,9 +263,15 @@ public record Parameters(
                             timer, UserClass.isNamedBy(text) ? text : oneOf(text, "default", "broadcast", "relayed")));
             Closing closing = read(Key.CLOSE, Policies::closing);
             CatchUp catchUp = read(Key.CATCH_UP, Policies::catchUp);
-            Load load = read(Key.LOAD, Reading::load);
-            Integer instances = read(Key.INSTANCES, Reading::instances);
-            Duration limit = read(Key.LIMIT, NamedValues::span);
+            Load load = read(Key.LOAD, LoadNotation::load);
+            long duration = Objects.requireNonNullElse(read(Key.DURATION, this::duration), 0L);
+            Integer instances = read(Key.INSTANCES, text -> duration > 0 ? MAX_INSTANCES : instances(text));
+            Duration limit = read(
+                    Key.LIMIT,
+                    text -> Duration.ofNanos(duration
+                            + Math.min(
+                                    Long.MAX_VALUE - duration,
+                                    NamedValues.span(text).toNanos())));
             String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
             String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
             Optional<Delay> sync = read(Key.JOURNAL, text -> models.sync(text, group));
@@ -236,7 +280,8 @@ public record Parameters(
                     text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
             boolean paired =
                     Design.SHARED.equals(read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", Design.SHARED)));
-            Design design = read(Key.WARM_UP, text -> Design.of(text, paired, instances, limit));
+            Design whole = new Design(0, 0, paired, duration, timer instanceof FormerRules);
+            Design design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
             }
@@ -282,7 +327,8 @@ public record Parameters(
         }
 
         private boolean fits(int n, Load load, int instances, Duration limit) {
-            double open = load.rate() > 0 ? 1 : Math.min(load.window(), instances);
+            int widest = load.steps().values().stream().mapToInt(Load::window).reduce(load.window(), Math::max);
+            double open = load.rate() > 0 ? 1 : Math.min(widest, instances);
             double seconds = limit.toNanos() / 1e9;
             return fits(Key.LOAD, Heap.OPEN_INSTANCES, open * n)
                     && fits(Key.CRASH, Heap.INCIDENTS, n * seconds * perSecond(Key.CRASH))
@@ -374,17 +420,18 @@ public record Parameters(
             return count;
         }
 
-        private static Load load(String text) {
-            NamedValues call = NamedValues.of(text);
-            if (text.equals("sequential")) {
-                return new Load(1, 0);
-            } else if (call.is("window", 1)) {
-                return new Load(NamedValues.count(call.value(0, "size"), 1), 0);
-            } else if (call.is("rate", 1)) {
-                return new Load(
-                        Integer.MAX_VALUE, FaultNotation.perSecond(call.values().get(0)));
+        private long duration(String text) {
+            if (text.equals("none")) {
+                return 0;
             }
-            throw new IllegalArgumentException("there is no such load");
+            Duration time = NamedValues.plain(text);
+            if (time.isZero() || time.compareTo(Duration.ofDays(365)) > 0) {
+                throw new IllegalArgumentException("it must be above 0 and at most a year");
+            }
+            if (!texts.get(Key.INSTANCES).equals(Key.INSTANCES.byDefault())) {
+                throw new IllegalArgumentException("instances is given too, so leave one of them out");
+            }
+            return time.toNanos();
         }
     }
 }

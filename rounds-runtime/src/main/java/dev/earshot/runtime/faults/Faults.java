@@ -1,6 +1,7 @@
 package dev.earshot.runtime.faults;
 
 import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.model.Meter;
 import dev.earshot.runtime.model.Site;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -177,6 +178,17 @@ public final class Faults {
     @Internal
     public synchronized Faults aligned(boolean byMessage) {
         aligned = byMessage;
+        return this;
+    }
+
+    /**
+     * Groups that start later report to this meter.
+     *
+     * @hidden
+     */
+    @Internal
+    public Faults metered(Meter meter) {
+        ofRun.put(Meter.class, meter);
         return this;
     }
 

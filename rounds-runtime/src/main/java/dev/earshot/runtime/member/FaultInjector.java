@@ -1,7 +1,11 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.End;
+import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.policy.Signal;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
@@ -39,6 +43,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
     private final long computing;
     private final @Nullable LongSupplier syncNanos;
     private final boolean overseen;
+    private final @Nullable Meter meter;
     private final InFlight delayed = new InFlight();
     private final Deque<Start<P>> toStart = new ArrayDeque<>();
     /** Messages that wait for a sync. The network decides their fate when they leave. */
@@ -62,6 +67,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
         this.computing = faults.computing();
         this.syncNanos = syncNanos;
         this.overseen = overseen;
+        this.meter = Site.of(faults.site()).meter();
     }
 
     @Override
@@ -177,12 +183,23 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
         if (overseen && kind == Batch.GONE) {
             return false;
         }
+        if (meter != null) {
+            meter.count(purpose(kind, payload));
+        }
         if (syncNanos == null) {
             send(outbox, to, kind, number, round, payload, now);
         } else {
             unsent.add(new Post(outbox, to, kind, number, round, payload));
         }
         return true;
+    }
+
+    private static Meter.Purpose purpose(byte kind, @Nullable Object payload) {
+        if (kind >= Batch.DONE) {
+            return Meter.Purpose.NOTICE;
+        }
+        boolean signal = kind >= Batch.PRESENT || payload instanceof NullMessage || payload instanceof Signal;
+        return signal ? Meter.Purpose.SIGNAL : Meter.Purpose.ALGORITHM;
     }
 
     private void send(

@@ -99,6 +99,11 @@ public final class Site implements Context {
         time.now = now;
     }
 
+    /** The meter of the run; null unless a study measures it. */
+    public @Nullable Meter meter() {
+        return (Meter) ofRun.get(Meter.class);
+    }
+
     /** The one object that the run has under this key. */
     public <T> T ofRun(Object key, Class<T> type, Supplier<T> first) {
         return type.cast(ofRun.computeIfAbsent(key, absent -> first.get()));

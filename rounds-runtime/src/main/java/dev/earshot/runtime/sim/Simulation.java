@@ -14,6 +14,7 @@ import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -56,6 +57,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private final RoundPolicy policy;
     private final Faults faults;
     private final long coins;
+    private final boolean likeGroup;
     private final List<Faults.Sender> senders = new ArrayList<>();
     private final List<Transport> transports = new ArrayList<>();
     private final List<MemberMachine<P>> members = new ArrayList<>();
@@ -112,6 +114,24 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             Faults faults,
             long coins,
             UnaryOperator<Transport> through) {
+        this(protocol, n, policy, faults, coins, through, false);
+    }
+
+    /**
+     * A group whose processes may hold back their notices for a second, as those of a group on Akka do.
+     *
+     * @hidden
+     */
+    @Internal
+    public Simulation(
+            Protocol<P> protocol,
+            int n,
+            RoundPolicy policy,
+            Faults faults,
+            long coins,
+            UnaryOperator<Transport> through,
+            boolean likeGroup) {
+        this.likeGroup = likeGroup;
         ProcessContext.check(protocol, n, policy);
         this.protocol = protocol;
         this.n = n;
@@ -144,6 +164,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
                 .seed(coins + ((long) replaced << Integer.SIZE))
                 .faults(senders.get(p))
                 .overseen();
+        if (likeGroup) {
+            machine.noticesAfter(Duration.ofSeconds(1).toNanos());
+        }
         if (recovery != null) {
             machine.journal(recovery.journal(p)).syncTime(recovery.journal(p)::beginSync);
         }

@@ -266,6 +266,9 @@ public final class LogExperimentCommand implements Command {
                 new Models(classes.loader(), console.directory()));
         SettingOptions.noteFilesRead(console, experiment);
         var parsed = experiment.onlySetting().parameters();
+        if (!parsed.load().steps().isEmpty()) {
+            throw new InputException("--load has steps, which only earshot experiment takes; give one load");
+        }
         return new Conditions(
                 n,
                 parsed.network().withFifo(true),

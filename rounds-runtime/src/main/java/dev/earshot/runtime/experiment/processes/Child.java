@@ -11,6 +11,7 @@ import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.SettingText;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Operated;
+import dev.earshot.runtime.model.Meter;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.Probe;
 import dev.earshot.specs.RoundProcess;
@@ -47,6 +48,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     private final int self;
     private final long seed;
     private final Faults faults;
+    private final Meter meter = new Meter(timeout -> {});
     private final History<P> history;
     private final OutputStream file;
     private Member<?, ?> member;
@@ -55,7 +57,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
         this.protocol = protocol;
         this.self = self;
         this.seed = seed;
-        this.faults = Faults.seeded(seed);
+        this.faults = Faults.seeded(seed).metered(meter);
         this.history = new History<>(protocol);
         this.file = file;
     }
@@ -147,7 +149,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     @Override
     public void flush(long posted, Counters.Counts counts) {
         try {
-            history.write(Traffic.of(posted, counts), file);
+            history.write(Traffic.of(meter, counts), file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -241,7 +241,9 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                 }
                 Run run = columns.get().run(row).orElseThrow(() -> broken(file, line));
                 List<String> texts = new ArrayList<>(columns.get().texts(row));
-                double part = run.measured().get(Metric.DECIDED) / instances(texts);
+                boolean counted = texts.get(Key.DURATION.ordinal()).equals(Key.DURATION.byDefault());
+                double part = run.measured().get(Metric.DECIDED)
+                        / (counted ? instances(texts) : run.measured().get(Metric.PROPOSED));
                 if (!(part >= 0 && part <= 1)) {
                     throw broken(file, line);
                 }

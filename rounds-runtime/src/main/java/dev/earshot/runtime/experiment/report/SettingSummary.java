@@ -11,6 +11,9 @@ import dev.earshot.runtime.statistics.Quantiles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Aggregates the runs of one setting. Runs are independent of each other, but the events within a run are not, so all
@@ -41,7 +44,7 @@ public record SettingSummary(
 
     /** Whether it decided enough of its instances to be ranked. */
     public boolean decides() {
-        return 100 * sum(Metric.DECIDED) >= Fastest.DECIDED_PERCENT * (double) instances();
+        return 100 * sum(Metric.DECIDED) >= Fastest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
     }
 
     /** The figure of every run that has it. */
@@ -64,6 +67,19 @@ public record SettingSummary(
                 : Optional.of(Quantiles.of(values).interval(part));
     }
 
+    /** The algorithm's messages, the signals and the notices, of the run with the median number of messages. */
+    public String messagesByPurpose(DoubleFunction<String> number) {
+        double median = quantile(Metric.MESSAGES, 0.5).map(Interval::estimate).orElse(Double.NaN);
+        return runs.stream()
+                .map(Run::measured)
+                .filter(run -> run.get(Metric.MESSAGES) == median && run.get(Metric.SIGNALS) >= 0)
+                .limit(1)
+                .flatMap(run -> Stream.of(Metric.ALGORITHM_MESSAGES, Metric.SIGNALS, Metric.NOTICES)
+                        .map(run::get))
+                .map(number::apply)
+                .collect(Collectors.joining(" + "));
+    }
+
     /** The sum over the runs. */
     public double sum(Metric metric) {
         double sum = 0;
@@ -75,14 +91,20 @@ public record SettingSummary(
 
     /** The planned number of instances, over all runs. */
     public long instances() {
-        return (long) runs.size() * setting.parameters().instances();
+        return (long) Arrays.stream(planned()).sum();
+    }
+
+    private double[] planned() {
+        return setting.parameters().design().duration() > 0
+                ? values(Metric.PROPOSED)
+                : runs.stream()
+                        .mapToDouble(run -> setting.parameters().instances())
+                        .toArray();
     }
 
     /** The fraction of the planned instances that were decided. */
     public Optional<Interval> decided() {
-        double[] all = new double[runs.size()];
-        Arrays.fill(all, setting.parameters().instances());
-        return Proportion.ofGroups(values(Metric.DECIDED), all);
+        return Proportion.ofGroups(values(Metric.DECIDED), planned());
     }
 
     /** The ratio of the first count to the second, with its 95 % interval; empty if the second is zero. */

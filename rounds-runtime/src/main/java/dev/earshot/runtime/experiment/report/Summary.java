@@ -32,6 +32,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             Metric.ROUNDS,
             Metric.PHASES,
             Metric.MESSAGES,
+            Metric.ALGORITHM_MESSAGES,
+            Metric.SIGNALS,
+            Metric.NOTICES,
+            Metric.TIMEOUT_MEAN,
             Metric.THROUGHPUT,
             Metric.HEARD,
             Metric.KERNEL,
@@ -50,7 +54,8 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             Metric.GOOD,
             Metric.ROUNDS_SEEN,
             Metric.BROKEN,
-            Metric.COLD);
+            Metric.COLD,
+            Metric.CUT_OFF);
 
     /** Copies the list. */
     public Summary {
@@ -207,6 +212,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         }
         if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
             notes.add("where latencies are missing, the warm-up took all instances; shorten it, or raise instances");
+        }
+        if (sum(Metric.CUT_OFF) > 0) {
+            notes.add("limit is too short: runs were still deciding when it cut off " + sum(Metric.CUT_OFF) + " of "
+                    + instances() + " instances, which latencies leave out; raise limit, or give a duration");
         }
         return notes;
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,10 +16,13 @@ import java.util.stream.Stream;
 public final class Measurements {
     private static final String HISTOGRAM = "latency_histogram";
 
+    private static final String SERIES = "time_series";
+
+    /** The place of the histogram, with which the columns of 0.5.0 end. */
+    static final int HISTOGRAM_AT = Metric.MEASURED.ordinal() + 1;
+
     /** The names under which they are stored. */
-    public static final List<String> COLUMNS = Stream.concat(
-                    Stream.of(Metric.values()).map(Metric::column), Stream.of(HISTOGRAM))
-            .toList();
+    public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES);
 
     private static final Map<String, Metric> METRICS =
             Stream.of(Metric.values()).collect(Collectors.toMap(Metric::column, metric -> metric));
@@ -27,6 +31,7 @@ public final class Measurements {
 
     private final double[] values = new double[METRICS.size()];
     private Latencies histogram;
+    private TimeSeries series;
     private List<String> rows = List.of();
 
     /** Creates empty measurements. */
@@ -45,9 +50,11 @@ public final class Measurements {
             String text = texts.get(i);
             Metric metric = METRICS.get(columns.get(i));
             if (!text.isEmpty() && metric != null) {
-                measured.set(metric, text.equals("inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(text));
+                measured.set(metric, Rows.parse(text));
             } else if (!text.isEmpty() && columns.get(i).equals(HISTOGRAM)) {
                 measured.histogram = Latencies.parse(text);
+            } else if (!text.isEmpty() && columns.get(i).equals(SERIES)) {
+                measured.series = TimeSeries.parse(text);
             }
         }
         return measured;
@@ -64,12 +71,33 @@ public final class Measurements {
 
     /** The stored form: a text for each of the {@link #COLUMNS}. */
     public List<String> texts() {
-        List<String> texts = new ArrayList<>(COLUMNS.size());
-        for (double value : values) {
-            texts.add(Rows.number(value));
-        }
-        texts.add(histogram == null ? "" : histogram.text());
-        return texts;
+        return inOrder(
+                metric -> Rows.number(get(metric)),
+                histogram == null ? "" : histogram.text(),
+                series == null ? "" : series.text());
+    }
+
+    private static List<String> inOrder(Function<Metric, String> text, String histogram, String series) {
+        List<String> texts =
+                new ArrayList<>(Stream.of(Metric.values()).map(text).toList());
+        texts.add(HISTOGRAM_AT, histogram);
+        texts.add(series);
+        return List.copyOf(texts);
+    }
+
+    /** The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. */
+    int layout() {
+        return histogram == null ? 1 : Double.isNaN(get(Metric.CUT_OFF)) ? 2 : 3;
+    }
+
+    /** The course of the run; empty unless it had a duration. */
+    public Optional<TimeSeries> series() {
+        return Optional.ofNullable(series);
+    }
+
+    Measurements series(TimeSeries course) {
+        series = course;
+        return this;
     }
 
     /** The value. */

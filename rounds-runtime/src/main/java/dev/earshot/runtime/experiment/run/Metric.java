@@ -85,7 +85,19 @@ public enum Metric {
     /** The time over which throughput is taken. */
     MEASURED(
             "measured_ns",
-            "time from the first proposal after the warm-up to the last decision, or to the limit if some are undecided");
+            "time from the first proposal after the warm-up to the last decision, or to the limit if some are undecided"),
+    /** What the algorithm sent. */
+    ALGORITHM_MESSAGES("algorithm_messages", "the part of messages that the algorithm's rounds sent, with repeats"),
+    /** What kept rounds in step. */
+    SIGNALS(
+            "signals",
+            "the part that keeps rounds in step: announcements, empty messages and a synchroniser's signals"),
+    /** What followed results. */
+    NOTICES("notices", "the part that says that a process is done, or forwards its result"),
+    /** What an expiry costs. */
+    TIMEOUT_MEAN("timeout_mean_ns", "mean timeout that rounds were given; empty on the engine processes"),
+    /** What the limit left no time for. */
+    CUT_OFF("cut_off", "instances for which a healthy run had no time before the limit; they have no latency");
 
     /** The metrics that count the rounds in which a predicate held, and the names of these. */
     public static final Map<Metric, String> PREDICATES = predicates();

@@ -13,6 +13,7 @@ import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.processes.ProcessGroup;
 import dev.earshot.runtime.experiment.processes.Traffic;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.model.Meter;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -66,7 +67,8 @@ final class RealRun {
     private final long change;
     private BrokenRun broken;
     private List<Pid> down = List.of();
-    private long start;
+    private final Meter meter;
+    private volatile long start;
     /** When the next instance is due, where they arrive with a rate. */
     private long arrival;
 
@@ -82,8 +84,10 @@ final class RealRun {
         this.totals = new RunTotals(parameters);
         this.clock = clock;
         this.random = new SplittableRandom(seed);
-        this.faults =
-                Faults.seeded(random.nextLong()).aligned(parameters.design().paired());
+        this.meter = new Meter(timeout -> totals.armed(now(), timeout));
+        this.faults = Faults.seeded(random.nextLong())
+                .aligned(parameters.design().paired())
+                .metered(meter);
         this.coins = random.nextLong();
         this.drawn = parameters.draw(seed);
         this.change = drawn.change();
@@ -120,8 +124,7 @@ final class RealRun {
                 .map(ProcessStatus::counts)
                 .reduce(Counters.Counts::plus)
                 .orElseThrow();
-        return measured(
-                Traffic.of(status.stream().mapToLong(ProcessStatus::posted).sum(), counts));
+        return measured(Traffic.of(meter, counts));
     }
 
     /**
@@ -165,6 +168,9 @@ final class RealRun {
     }
 
     private Measurements measured(Traffic traffic) {
+        long limit = parameters.limit().toNanos();
+        long unproposed = parameters.load().rate() > 0 && hasMore(arrival) ? arrival : limit;
+        totals.ends(open.isEmpty() ? unproposed : open.get(0).at());
         open.forEach(due -> totals.undecided(due.number(), due.at(), Double.POSITIVE_INFINITY, change));
         omitted();
         return totals.measured(traffic);
@@ -178,25 +184,29 @@ final class RealRun {
             throws InterruptedException {
         long limit = parameters.limit().toNanos();
         int ended = 0;
-        while (ended < parameters.instances()) {
+        while (true) {
             long now = now();
-            if (now >= limit || failed.getAsBoolean()) {
+            boolean more = hasMore(parameters.load().rate() > 0 ? arrival : now);
+            if ((ended == proposed && !more) || now >= limit || failed.getAsBoolean()) {
                 return;
             }
-            boolean room = proposed < parameters.instances()
-                    && proposed - ended < parameters.load().window();
+            boolean room = more && proposed - ended < parameters.load().at(now).window();
             if (room && now >= arrival) {
                 proposeOne(group, parameters.load().rate() > 0 ? arrival : now);
                 next();
                 continue;
             }
-            long until = room ? Math.min(limit, arrival) : limit;
+            long until = Math.min(limit, room ? arrival : parameters.load().nextStep(now));
             Finished next = finished.poll(until - now, TimeUnit.NANOSECONDS);
             if (next != null) {
                 ended++;
                 ends.accept(next);
             }
         }
+    }
+
+    private boolean hasMore(long at) {
+        return proposed < parameters.instances() && parameters.design().proposesAt(at);
     }
 
     private long now() {
@@ -206,14 +216,14 @@ final class RealRun {
     private void next() {
         proposed++;
         if (parameters.load().rate() > 0) {
-            arrival += parameters.load().untilNext(random);
+            arrival = parameters.load().nextArrival(arrival, random);
         }
     }
 
     /** Those that were due before the limit and are not proposed any more are undecided, too. */
     private void omitted() {
         while (parameters.load().rate() > 0
-                && proposed < parameters.instances()
+                && hasMore(arrival)
                 && arrival < parameters.limit().toNanos()) {
             totals.undecided(proposed + 1L, arrival, Double.POSITIVE_INFINITY, change);
             next();

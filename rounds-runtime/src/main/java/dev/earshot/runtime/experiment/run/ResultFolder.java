@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -115,10 +116,16 @@ final class ResultFolder implements RunStore, AutoCloseable {
                 }
             });
         }
-        return header.stream()
-                        .allMatch(List.of(Rows.header(experiment, false), Rows.header(experiment, true))::contains)
+        return headers().containsAll(header)
                 && experiment.settings().stream()
                         .noneMatch(setting -> setting.parameters().real());
+    }
+
+    /** The header of each layout, the newest first. */
+    private List<String> headers() {
+        return IntStream.range(0, Rows.LAYOUT)
+                .mapToObj(age -> Rows.header(experiment, Rows.LAYOUT - age))
+                .toList();
     }
 
     /** Whether another Earshot made the runs. None may be added before all are repeated and {@link #adopt}ed. */
@@ -152,13 +159,13 @@ final class ResultFolder implements RunStore, AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
-        Columns current = new Columns(Rows.header(experiment, false));
-        Columns original = new Columns(Rows.header(experiment, true));
+        List<Columns> layouts = headers().stream().map(Columns::new).toList();
         ResultLines.read(file, (line, number) -> {
             int end = checked ? line.lastIndexOf(' ') : line.length();
             if (end > 0 && (!checked || line.substring(end + 1).equals(checksum(line.substring(0, end))))) {
-                current.run(line.substring(0, end))
-                        .or(() -> original.run(line.substring(0, end)))
+                layouts.stream()
+                        .flatMap(columns -> columns.run(line.substring(0, end)).stream())
+                        .findFirst()
                         .filter(run -> run.setting() >= 0
                                 && run.setting() < experiment.settings().size())
                         .ifPresent(run -> runs.put(new Place(run.setting(), run.repetition()), run));
@@ -185,7 +192,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
     @Override
     public synchronized void add(Run run) {
         runs.put(new Place(run.setting(), run.repetition()), run);
-        String row = Rows.row(run, experiment, false);
+        String row = Rows.row(run, experiment, Rows.LAYOUT);
         try {
             InstanceRows.keep(run, folder);
             append(row + " " + checksum(row) + "\n");
@@ -213,14 +220,14 @@ final class ResultFolder implements RunStore, AutoCloseable {
 
     /** Sorts everything into {@code runs.csv} and ends the log. */
     synchronized void seal() {
-        boolean original = runs.values().stream()
-                .allMatch(run -> run.measured().histogram().isEmpty());
+        int layout =
+                runs.values().stream().mapToInt(run -> run.measured().layout()).reduce(1, Math::max);
         try {
             AtomicFile.writeLines(
                     folder.resolve(Rows.FILE),
                     Stream.concat(
-                            Stream.of(Rows.header(experiment, original)),
-                            runs.values().stream().map(run -> Rows.row(run, experiment, original))));
+                            Stream.of(Rows.header(experiment, layout)),
+                            runs.values().stream().map(run -> Rows.row(run, experiment, layout))));
             log.close();
             Files.delete(folder.resolve(LOG));
         } catch (IOException e) {

@@ -15,6 +15,9 @@ public final class Rows {
     /** The file of a folder in which runs are kept. */
     public static final String FILE = "runs.csv";
 
+    /** The newest version of the columns. Each appends to the one before: 1 is that of 0.4.0, and 2 that of 0.5.0. */
+    static final int LAYOUT = 3;
+
     /** The columns of these keys follow the original measurements, if an experiment uses one of them. */
     private static final List<Key> AFTER_ORIGINAL = List.of(Key.JOURNAL, Key.SUSPECT_AFTER);
 
@@ -28,10 +31,10 @@ public final class Rows {
     /**
      * The names of the columns that the experiment has.
      *
-     * @param original whether to end with the columns that 0.4.0 had
+     * @param layout from 1 to {@link #LAYOUT}
      */
-    static String header(Experiment experiment, boolean original) {
-        return line(experiment, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, original);
+    static String header(Experiment experiment, int layout) {
+        return line(experiment, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, layout);
     }
 
     static String column(Key key) {
@@ -39,19 +42,19 @@ public final class Rows {
     }
 
     /** The run as a line under that header, without its end. */
-    static String row(Run run, Experiment experiment, boolean original) {
+    static String row(Run run, Experiment experiment, int layout) {
         Map<Key, String> texts = experiment.settings().get(run.setting()).texts();
         return line(
                 experiment,
                 run.setting() + "," + run.repetition() + "," + run.seed(),
                 key -> quoted(texts.get(key)),
                 run.measured().texts(),
-                original);
+                layout);
     }
 
     /** No column of a release ever moves, so keys and measurements alternate. */
     private static String line(
-            Experiment experiment, String start, Function<Key, String> text, List<String> measured, boolean original) {
+            Experiment experiment, String start, Function<Key, String> text, List<String> measured, int layout) {
         Predicate<Key> used = key -> key.isNamed(experiment.axes().get(key));
         List<String> fields = new ArrayList<>(List.of(start));
         Stream.of(Key.values()).filter(key -> !key.isOptional()).map(text).forEach(fields::add);
@@ -59,14 +62,21 @@ public final class Rows {
         if (AFTER_ORIGINAL.stream().anyMatch(used)) {
             AFTER_ORIGINAL.stream().map(text).forEach(fields::add);
         }
-        if (!original) {
-            fields.addAll(measured.subList(ORIGINAL, measured.size()));
+        if (layout >= 2) {
+            fields.addAll(measured.subList(ORIGINAL, Measurements.HISTOGRAM_AT + 1));
             Stream.of(Key.values())
                     .filter(key -> key.isOptional() && !AFTER_ORIGINAL.contains(key) && used.test(key))
                     .map(text)
                     .forEach(fields::add);
         }
+        if (layout >= 3) {
+            fields.addAll(measured.subList(Measurements.HISTOGRAM_AT + 1, measured.size()));
+        }
         return String.join(",", fields);
+    }
+
+    static double parse(String number) {
+        return number.equals("inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(number);
     }
 
     /** Formats a missing value as empty, and a whole number without a decimal point. */

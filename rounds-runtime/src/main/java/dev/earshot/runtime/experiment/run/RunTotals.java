@@ -37,8 +37,47 @@ final class RunTotals {
     private long lastWarmDecision;
     private Consumer<String> rows;
 
+    /** Null without a duration. */
+    private final TimeSeries series;
+
+    private long armed;
+    private double timeouts;
+    private long longest;
+    /** Whether the run was healthy at its limit, so that what is still open has no latency. */
+    private boolean cutOff;
+
     RunTotals(Parameters parameters) {
         this.parameters = parameters;
+        this.series = parameters.design().duration() > 0 ? new TimeSeries() : null;
+    }
+
+    private void plot(long at, TimeSeries.Sum sum, double value) {
+        if (series != null) {
+            series.add((double) at / parameters.design().duration(), sum, value);
+        }
+    }
+
+    /** A round has got a timeout. Any thread may call this, and no other method. */
+    synchronized void armed(long at, long nanos) {
+        armed++;
+        timeouts += nanos;
+        plot(at, TimeSeries.Sum.ARMED, 1);
+        plot(at, TimeSeries.Sum.TIMEOUT, nanos);
+    }
+
+    /**
+     * The run ends, and its open instances are reported next. It is healthy if the oldest of them, proposed at this time,
+     * is not overdue: the others took at least half as long, and no backlog has built up.
+     */
+    void ends(long oldest) {
+        long limit = parameters.limit().toNanos();
+        long waited = limit - oldest;
+        boolean backlog = parameters.load().rate() > 0 && waited > limit / 10;
+        cutOff = !parameters.design().former() && decided > 0 && decided == count && waited <= 2 * longest && !backlog;
+    }
+
+    private long planned() {
+        return series == null ? parameters.instances() : count;
     }
 
     /** Hands over a row for each instance as it ends. */
@@ -48,11 +87,16 @@ final class RunTotals {
 
     private void ended(long number, long proposed, double latency, double executedRounds) {
         count++;
-        latencies.add(latency);
         boolean warmUp = parameters.design().isWarmUp(number, proposed);
         if (rows != null) {
             rows.accept(InstanceRows.row(number, proposed, latency, executedRounds, warmUp));
         }
+        if (Double.isNaN(latency)) {
+            return;
+        }
+        latencies.add(latency);
+        plot(proposed, TimeSeries.Sum.PROPOSED, 1);
+        plot(proposed, TimeSeries.Sum.LATENCY, latency);
         if (warmUp) {
             return;
         }
@@ -68,6 +112,8 @@ final class RunTotals {
     /** An instance was decided by all; times from the start of the run. */
     void decided(long number, long proposed, double first, long last, int executedRounds, long change) {
         decided++;
+        longest = Math.max(longest, last - proposed);
+        plot(last, TimeSeries.Sum.DECIDED, 1);
         ended(number, proposed, (double) last - proposed, executedRounds);
         addFirst(first - proposed);
         rounds.add((double) executedRounds);
@@ -79,7 +125,10 @@ final class RunTotals {
 
     /** An instance was not decided by all before the limit; the first result came at this time, or never. */
     void undecided(long number, long proposed, double first, long change) {
-        ended(number, proposed, Double.POSITIVE_INFINITY, Double.NaN);
+        ended(number, proposed, cutOff ? Double.NaN : Double.POSITIVE_INFINITY, Double.NaN);
+        if (cutOff) {
+            return;
+        }
         addFirst(first - proposed);
         if (change >= proposed) {
             afterChange.add(Double.POSITIVE_INFINITY);
@@ -120,8 +169,8 @@ final class RunTotals {
     }
 
     /** The run of this many instances in figures. */
-    Measurements measured(Traffic traffic) {
-        long messages = traffic.posted();
+    synchronized Measurements measured(Traffic traffic) {
+        double decisions = decided == 0 ? Double.NaN : decided;
         Measurements measured = new Measurements();
         for (Metric counted : Metric.values()) {
             if (counted.ordinal() >= Metric.ENOUGH.ordinal()) {
@@ -131,8 +180,8 @@ final class RunTotals {
         double closings =
                 sums[Metric.ENOUGH.ordinal()] + sums[Metric.TIMEOUT.ordinal()] + sums[Metric.CATCH_UP.ordinal()];
         double seen = sums[Metric.ROUNDS_SEEN.ordinal()];
-        double seconds = (decided == parameters.instances()
-                        ? lastDecision
+        double seconds = (decided == planned()
+                        ? Math.max(lastDecision, parameters.design().duration())
                         : parameters.limit().toNanos())
                 / 1e9;
         double median = rounds.at(0.5);
@@ -145,7 +194,13 @@ final class RunTotals {
                 .set(Metric.AFTER_CHANGE, afterChange.at(0.5))
                 .set(Metric.ROUNDS, median)
                 .set(Metric.PHASES, phases(median, parameters.protocol().roundOrder()))
-                .set(Metric.MESSAGES, decided == 0 ? Double.NaN : (double) messages / decided)
+                .set(Metric.MESSAGES, traffic.posted() / decisions)
+                .set(Metric.ALGORITHM_MESSAGES, (traffic.posted() - traffic.signals() - traffic.notices()) / decisions)
+                .set(Metric.SIGNALS, traffic.signals() / decisions)
+                .set(Metric.NOTICES, traffic.notices() / decisions)
+                .set(Metric.TIMEOUT_MEAN, Math.rint(timeouts / armed))
+                .set(Metric.CUT_OFF, cutOff ? planned() - decided : 0)
+                .series(series)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
                 .set(Metric.LATE, traffic.late())
                 .set(Metric.EARLY, traffic.early())
@@ -159,15 +214,15 @@ final class RunTotals {
     }
 
     private Measurements withHistogram(Measurements measured) {
-        if (parameters.load().rate() == 0) {
+        if (parameters.load().rate() == 0 && series == null && !cutOff) {
             // in a closed loop, an instance that hangs would otherwise hide all that wait behind it
             afterWarmUp.addUndecided(
                     parameters.instances() - Math.max(count, parameters.design().warmInstances()), 0);
         }
         Latencies all = afterWarmUp.latencies();
-        long end = all.undecided() > 0 || count < parameters.instances()
+        long end = all.undecided() > 0 || cutOff && decided < count || count < planned()
                 ? parameters.limit().toNanos()
-                : lastWarmDecision;
+                : Math.max(lastWarmDecision, parameters.design().duration());
         // a run that hangs in its warm-up has spent its time too
         long start = warmAt == Long.MAX_VALUE
                 ? Math.max(lastDecision, parameters.design().warmNanos())

@@ -1,9 +1,11 @@
 package dev.earshot.runtime.experiment.run;
 
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.experiment.Parameters;
 import dev.earshot.runtime.experiment.processes.Traffic;
+import dev.earshot.runtime.model.Meter;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
@@ -26,6 +28,9 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         RunObserver<P> observer(long instance);
     }
 
+    /** So many windows in a row without time passing mean that a duration would never end. */
+    private static final int MAX_AT_ONCE = 1000;
+
     private final Protocol<P> protocol;
     private final Parameters parameters;
     private final SplittableRandom random;
@@ -37,6 +42,9 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final long change;
     private BrokenRun broken;
     private int proposed;
+    private final Meter meter;
+    /** When the next instance is due, in an open loop. */
+    private long arrival;
 
     /**
      * A run that has not begun.
@@ -52,7 +60,8 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.limit = parameters.limit().toNanos();
         Parameters.Drawn drawn = parameters.draw(seed);
         this.change = drawn.change();
-        this.simulation = parameters.simulation(protocol, drawn, random);
+        this.meter = new Meter(timeout -> totals.armed(now(), timeout));
+        this.simulation = parameters.simulation(protocol, drawn, random, Optional.of(meter));
         if (watcher != null) {
             simulation.show(watcher);
         }
@@ -61,13 +70,21 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     /** Runs it to its end or limit. */
     public Measurements run() {
         simulation.at(0, this::proposeMore);
+        if (parameters.load().rate() == 0) {
+            parameters.load().steps().keySet().forEach(time -> simulation.at(time, this::proposeMore));
+        }
         while (!isOver() && simulation.advance(limit)) {
-            while (closed() && parameters.load().rate() == 0 && proposeMore()) {
+            for (int i = 0; closed() && parameters.load().rate() == 0 && proposeMore(); i++) {
+                if (i == MAX_AT_ONCE && parameters.design().duration() > 0) {
+                    throw new RefusedException(
+                            "instances take no time, so the duration never ends; give a delay or a rate");
+                }
                 simulation.settle();
             }
         }
+        totals.ends(open.isEmpty() ? limit : open.get(0).proposed);
         open.forEach(this::close);
-        return totals.measured(Traffic.of(simulation.messages(), simulation.counts()));
+        return totals.measured(Traffic.of(meter, simulation.counts()));
     }
 
     /** The time now, in virtual nanoseconds. */
@@ -85,7 +102,11 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isOver() {
-        return proposed == parameters.instances() && open.isEmpty();
+        return open.isEmpty() && !hasMore();
+    }
+
+    private boolean hasMore() {
+        return proposed < parameters.instances() && parameters.design().proposesAt(Math.max(arrival, now()));
     }
 
     /** Whether instances have come to their end. */
@@ -114,14 +135,14 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private boolean proposeMore() {
         if (parameters.load().rate() > 0) {
             propose();
-            if (proposed < parameters.instances()) {
-                simulation.at(simulation.now() + parameters.load().untilNext(random), this::proposeMore);
+            arrival = parameters.load().nextArrival(now(), random);
+            if (hasMore()) {
+                simulation.at(arrival, this::proposeMore);
             }
             return true;
         }
         int before = proposed;
-        while (proposed < parameters.instances()
-                && open.size() < parameters.load().window()) {
+        while (hasMore() && open.size() < parameters.load().at(now()).window()) {
             propose();
         }
         return proposed > before;
