@@ -175,9 +175,7 @@ class ExperimentTest {
 
         assertThat(ran.exit()).isEqualTo(2);
         assertThat(ran.out())
-                .contains(
-                        "  note: of 1 setting nothing can be told from chance, as in that with 3 runs and 3 runs; give"
-                                + " both more repetitions\n")
+                .contains("cannot tell: ratio of mean 1.600 [1.600, 1.600]; about 20 runs of each are needed\n")
                 .endsWith("RESULT settings=1 regressions=0 only_first=0 only_second=0 undecided=1\n");
     }
 

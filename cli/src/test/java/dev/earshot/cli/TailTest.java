@@ -46,7 +46,7 @@ class TailTest {
 
     @Test
     void a_long_timeout_shows_in_the_tail_and_the_ranking_and_the_rows_agree() throws IOException {
-        JsonNode slow = cell(LOSSY + " --set timeout=5s,20ms --set rows=instances --out o");
+        JsonNode slow = cell(LOSSY + " --set timeout=5s,20ms --set rules=0.5 --set rows=instances --out o");
 
         double[] rows = Files.readAllLines(folder.resolve("o/instances.csv")).stream()
                 .filter(row -> row.startsWith("0,"))
@@ -64,7 +64,8 @@ class TailTest {
                 .isLessThan(25e6);
         assertThat(folder.resolve("o/report.html"))
                 .content()
-                .containsPattern("all</td><td>20ms</td><td>100 %</td><td>[^<]+</td><td>none<");
+                .containsPattern("all</td><td>20ms</td><td>100 %<.*>as good</td><td>mean")
+                .containsPattern("all</td><td>5s<.*>worse<");
         assertThat(folder.resolve("o/plots/tail.svg")).content().contains("ms (log)", "longer (log)");
     }
 
@@ -88,8 +89,10 @@ class TailTest {
     @Tag("medium")
     void shared_random_numbers_show_a_difference_that_independent_ones_miss() throws IOException {
         for (String numbers : List.of("shared", "independent")) {
-            cell(LOSSY + " --set random-numbers=" + numbers + " --set timeout=1s --out a" + numbers);
-            cell(LOSSY + " --set random-numbers=" + numbers + " --set timeout=1100ms --out b" + numbers);
+            cell(LOSSY + " --set random-numbers=" + numbers + " --set timeout=1s --set repetitions=50 --out a"
+                    + numbers);
+            cell(LOSSY + " --set random-numbers=" + numbers + " --set timeout=1100ms --set repetitions=50 --out b"
+                    + numbers);
         }
 
         assertThat(ran(folder, "experiment compare ashared bshared --ignore timeout")

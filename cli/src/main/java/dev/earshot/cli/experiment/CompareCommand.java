@@ -16,6 +16,8 @@ import dev.earshot.runtime.experiment.report.LatencyText;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.Origin;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.statistics.Contrast;
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Statistic;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,8 +39,8 @@ import picocli.CommandLine.TypeConversionException;
         name = "compare",
         description = {
             "Compare two folders of results, setting by setting.",
-            "Exit code 1 if the second is worse somewhere: its mean, median or tail latency or its throughput, by more than"
-                    + " the threshold and by more than chance; fewer of them by more than chance; or claims false in more"
+            "Exit code 1 if the second is worse somewhere: its mean, median or tail latency or its throughput, by significantly"
+                    + " more than the threshold; significantly fewer decisions; or claims false in more"
                     + " runs. 2 if there are too few runs to tell, or none of a setting of the first, or nothing is decided."
         })
 final class CompareCommand extends Question {
@@ -101,7 +103,8 @@ final class CompareCommand extends Question {
                     "the two folders have no setting in common; keys that may differ are named with" + " --ignore");
         }
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);
-        int undecided = comparison.undecided().size();
+        Map<Compared, Contrast> open = comparison.undecided(threshold);
+        int undecided = open.size();
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("settings", comparison.settings().size());
         figures.put("regressions", worse.size());
@@ -110,20 +113,45 @@ final class CompareCommand extends Question {
         figures.put("undecided", undecided);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("threshold", threshold);
-        data.put(
-                "settings",
-                comparison.settings().stream()
-                        .map(it -> data(it, worse.getOrDefault(it, Set.of())))
-                        .toList());
+        List<Map<String, Object>> settings = new ArrayList<>();
+        for (Compared one : comparison.settings()) {
+            Map<String, Object> setting = data(one, worse.getOrDefault(one, Set.of()));
+            Map<String, Object> ratios = new LinkedHashMap<>();
+            comparison
+                    .ratios(one)
+                    .forEach((criterion, ratio) ->
+                            ratios.put(criterion.name().toLowerCase(Locale.ROOT), data(ratio, threshold)));
+            setting.put("verdict", verdict(one, worse, open).words());
+            setting.put("ratios", ratios);
+            settings.add(setting);
+        }
+        data.put("settings", settings);
         Exit exit = !worse.isEmpty()
                 ? Exit.REFUTED
                 : undecided > 0 || comparison.onlyFirst() > 0 || !comparison.isAnyDecided()
                         ? Exit.UNDECIDED
                         : Exit.HOLDS;
-        return new Answer(exit, text(comparison, worse), data, figures);
+        return new Answer(exit, text(comparison, worse, open), data, figures);
     }
 
-    private String text(Comparison comparison, Map<Compared, Set<Criterion>> worse) {
+    private static Verdict verdict(Compared one, Map<Compared, Set<Criterion>> worse, Map<Compared, Contrast> open) {
+        return worse.containsKey(one) ? Verdict.WORSE : open.containsKey(one) ? Verdict.CANNOT_TELL : Verdict.AS_GOOD;
+    }
+
+    /** A ratio with its answer, as data. */
+    static Map<String, Object> data(Contrast ratio, double tolerance) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("low", finite(ratio.low()));
+        data.put("estimate", finite(ratio.estimate()));
+        data.put("high", finite(ratio.high()));
+        data.put("verdict", ratio.verdict(tolerance).words());
+        if (ratio.verdict(tolerance) == Verdict.CANNOT_TELL) {
+            ratio.runsNeeded(tolerance).ifPresent(runs -> data.put("runs_needed", runs));
+        }
+        return data;
+    }
+
+    private String text(Comparison comparison, Map<Compared, Set<Criterion>> worse, Map<Compared, Contrast> open) {
         List<Key> varied = comparison.varied();
         StringBuilder text = new StringBuilder("COMPARED "
                 + Words.count(comparison.settings().size(), "setting") + "   " + first + " with " + second + "\n");
@@ -154,6 +182,17 @@ final class CompareCommand extends Question {
                     one.difference().delta(),
                     one.difference().p()));
             text.append(ofAllInstances(one));
+            Map<Criterion, Contrast> ratios = comparison.ratios(one);
+            String shown = ratios.entrySet().stream()
+                    .filter(it -> it.getKey() == Criterion.MEAN
+                            || !one.isPooled()
+                            || criteria.contains(it.getKey())
+                            || (it.getValue().equals(open.get(one))
+                                    && it.getValue().verdict(threshold) == Verdict.CANNOT_TELL))
+                    .map(it -> name(it.getKey()) + " " + it.getValue().text())
+                    .collect(Collectors.joining(", "));
+            text.append("          " + verdict(one, worse, open).words() + ": ratio of " + shown
+                    + (open.containsKey(one) ? "; " + open.get(one).remedy(threshold) : "") + "\n");
             criteria.stream()
                     .filter(criterion -> criterion != Criterion.MEDIAN)
                     .forEach(criterion -> text.append("          ")
@@ -166,6 +205,13 @@ final class CompareCommand extends Question {
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();
+    }
+
+    private static String name(Criterion criterion) {
+        return criterion
+                .statistic()
+                .map(Statistic::name)
+                .orElse(criterion == Criterion.MEDIAN ? "run medians" : "time per decision");
     }
 
     private static String ofAllInstances(Compared one) {
@@ -199,14 +245,6 @@ final class CompareCommand extends Question {
         }
         if (all.stream().anyMatch(Compared::isPaired)) {
             notes.add("runs that share their random numbers were compared in pairs");
-        }
-        if (!comparison.undecided().isEmpty()) {
-            Compared one = comparison.undecided().get(0);
-            notes.add("of " + Words.count(comparison.undecided().size(), "setting")
-                    + " nothing can be told from chance, as in that with "
-                    + Words.count(one.first().runs(), "run") + " and "
-                    + Words.count(one.second().runs(), "run")
-                    + "; give both more repetitions");
         }
         if (comparison.settings().stream().anyMatch(one -> one.second().refuted() > 0)) {
             notes.add("claims were false in the runs of " + second.resolve("runs.csv")

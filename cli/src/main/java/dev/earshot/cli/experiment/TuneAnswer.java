@@ -11,16 +11,20 @@ import dev.earshot.runtime.experiment.report.SettingSummary;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.tune.Range;
-import dev.earshot.runtime.experiment.tune.Stage;
 import dev.earshot.runtime.experiment.tune.Tuner;
+import dev.earshot.runtime.statistics.Contrast;
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Statistic;
 import dev.earshot.specs.account.Outcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /** The answer that reports searches: one for each combination of the other keys. */
@@ -43,7 +47,7 @@ final class TuneAnswer {
     }
 
     void add(Map<Key, String> fixed, Tuner.Result result, Optional<String> refutation) {
-        Summary summary = result.last().summary();
+        Summary summary = result.summary();
         Map<String, String> setting = new LinkedHashMap<>();
         fixed.forEach((other, value) -> setting.put(other.word(), value));
         results.add(result);
@@ -61,22 +65,40 @@ final class TuneAnswer {
         }
         RunAccount account = ExperimentAnswer.account(summary.settings());
         text.append(account.gaps()).append(account.scope());
-        outcome = outcome.and(account.outcome()).and(isConfirmed(result) ? Outcome.HOLDS : Outcome.UNDECIDED);
+        outcome = outcome.and(account.outcome()).and(result.confirmed() ? Outcome.HOLDS : Outcome.UNDECIDED);
     }
 
-    private boolean isConfirmed(Tuner.Result result) {
-        return result.confirmed() && !ofWinner(result).hasTooFew(goal);
+    private List<Double> judged(Tuner.Result result, Verdict verdict) {
+        return result.ratios().entrySet().stream()
+                .filter(it -> it.getValue().verdict(within) == verdict)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The points as unbroken stretches of the scan. */
+    private String stretches(Tuner.Result result, List<Double> points) {
+        StringBuilder words = new StringBuilder();
+        for (double point : points) {
+            if (!points.contains(result.points().lowerKey(point))) {
+                words.append(words.isEmpty() ? "" : ", ").append(range.text(point));
+            } else if (!points.contains(result.points().higherKey(point))) {
+                words.append(" to ").append(range.text(point));
+            }
+        }
+        return words.toString();
     }
 
     private static Pool ofWinner(Tuner.Result result) {
-        return result.last().at(result.winner().orElseThrow()).latencies().orElseThrow();
+        return Objects.requireNonNull(result.points().get(result.winner().orElseThrow()))
+                .latencies()
+                .orElseThrow();
     }
 
     private String table(Tuner.Result result) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of(key.word(), "runs", "decided", "latency " + goal.name() + " [95 %], ms", ""));
-        result.last()
-                .points()
+        rows.add(List.of(
+                key.word(), "runs", "decided", "latency " + goal.name() + " [95 %], ms", "ratio to the best", ""));
+        result.points()
                 .forEach((point, it) -> rows.add(List.of(
                         range.text(point),
                         "" + it.runs().size(),
@@ -84,25 +106,32 @@ final class TuneAnswer {
                         it.latencies()
                                 .map(pool -> ExperimentAnswer.LATENCY.interval(pool, goal))
                                 .orElse(""),
-                        result.winner().equals(Optional.of(point))
+                        ratio(result, point).map(Contrast::text).orElse(""),
+                        result.confirmed() && result.winner().equals(Optional.of(point))
                                 ? "winner"
-                                : result.asGood().contains(point) ? "as good" : "")));
+                                : ratio(result, point)
+                                        .map(ratio -> ratio.verdict(within).words())
+                                        .orElse("left out"))));
         return ExperimentAnswer.table(rows);
     }
 
+    private static Optional<Contrast> ratio(Tuner.Result result, double point) {
+        return Optional.ofNullable(result.ratios().get(point));
+    }
+
     private List<String> verdict(Tuner.Result result) {
-        Stage last = result.last();
+
         List<String> lines = new ArrayList<>(LatencyText.legend(
-                last.points().values().stream()
+                result.points().values().stream()
                         .flatMap(it -> it.latencies().stream())
                         .toList(),
                 List.of(goal)));
         if (result.winner().isEmpty()) {
             lines.add("no winner: "
-                    + last.summary()
+                    + result.summary()
                             .broken()
                             .map(run -> "a claim was false at "
-                                    + last.summary()
+                                    + result.summary()
                                             .settings()
                                             .get(run.setting())
                                             .setting()
@@ -114,20 +143,35 @@ final class TuneAnswer {
             return lines;
         }
         double winner = result.winner().get();
-        if (!isConfirmed(result)) {
-            String why = result.confirmed()
-                    ? "has too few samples for " + goal.name()
-                    : Double.isFinite(last.score(winner))
-                            ? "lost to " + range.text(last.best().orElseThrow())
-                            : "decided too little";
-            lines.add("not confirmed: on fresh seeds, " + range.text(winner) + " " + why + "; raise --runs");
+        String percent = ExperimentAnswer.number(100 * within) + " %";
+        if (!result.confirmed()) {
+            Contrast ratio = ratio(result, winner).orElseThrow();
+            long rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
+            String why = ratio.verdict(within) != Verdict.AS_GOOD
+                    ? "another value may be faster by more than " + percent
+                    : ofWinner(result).hasTooFew(goal)
+                            ? "it has too few samples for " + goal.name()
+                            : "a faster value may lie between those tried";
+            OptionalLong each = ratio.runsNeeded(within);
+            lines.add("cannot tell: " + range.text(winner) + " leads, but " + why + "; "
+                    + (each.isPresent()
+                            ? "about --runs " + Math.max(2L * result.runs(), rivals * each.getAsLong()) + " are needed"
+                            : ratio.remedy(within)));
             return lines;
         }
-        List<Double> good = result.asGood();
+        List<Double> good = judged(result, Verdict.AS_GOOD);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
-                + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed on fresh seeds");
-        lines.add("as good:  " + range.text(good.get(0)) + " to " + range.text(good.get(good.size() - 1))
-                + ", estimated within " + ExperimentAnswer.number(100 * within) + " %");
+                + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
+                + " of every value tried");
+        lines.add("as good:  " + stretches(result, good));
+        List<Double> open = judged(result, Verdict.CANNOT_TELL);
+        open.stream()
+                .flatMap(point -> ratio(result, point).stream())
+                .sorted(Comparator.comparingLong(it -> it.runsNeeded(within).orElse(Long.MAX_VALUE)))
+                .skip(open.size() / 2)
+                .findFirst()
+                .ifPresent(ratio ->
+                        lines.add("cannot tell: " + stretches(result, open) + "; for most, " + ratio.remedy(within)));
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");
         }
@@ -139,33 +183,42 @@ final class TuneAnswer {
         data.put("setting", setting);
         data.put("runs", result.runs());
         result.winner().ifPresent(winner -> data.put("winner", range.text(winner)));
-        data.put("confirmed", isConfirmed(result));
-        data.put("as_good", result.asGood().stream().map(range::text).toList());
-        data.put("seed", result.last().summary().experiment().seed());
+        data.put("confirmed", result.confirmed());
+        data.put(
+                "as_good",
+                judged(result, Verdict.AS_GOOD).stream()
+                        .filter(point -> result.confirmed())
+                        .map(range::text)
+                        .toList());
+        data.put("seed", result.summary().experiment().seed());
         data.put(
                 "values",
-                result.last().points().values().stream().map(this::data).toList());
+                result.points().entrySet().stream()
+                        .map(it -> data(it.getValue(), ratio(result, it.getKey())))
+                        .toList());
         return data;
     }
 
-    private Map<String, Object> data(SettingSummary setting) {
+    private Map<String, Object> data(SettingSummary setting, Optional<Contrast> ratio) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("value", setting.setting().texts().getOrDefault(key, ""));
         data.put("runs", setting.runs().size());
         data.put("decided", setting.decided().orElseThrow().estimate());
         setting.latencies().ifPresent(pool -> data.put("latency_ns", Summary.data(pool, goal)));
+        ratio.ifPresent(it -> data.put("ratio", CompareCommand.data(it, within)));
         return data;
     }
 
     Answer answer() {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("searches", results.size());
-        figures.put("confirmed", results.stream().filter(this::isConfirmed).count());
+        figures.put(
+                "confirmed", results.stream().filter(Tuner.Result::confirmed).count());
         figures.put("runs", results.stream().mapToLong(Tuner.Result::runs).sum());
         figures.put(
                 "refuted",
                 results.stream()
-                        .mapToLong(it -> it.last().summary().sum(Metric.BROKEN))
+                        .mapToLong(it -> it.summary().sum(Metric.BROKEN))
                         .sum());
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("key", key.word());

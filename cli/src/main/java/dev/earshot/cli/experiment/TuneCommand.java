@@ -12,6 +12,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Design;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.SettingLine;
 import dev.earshot.runtime.experiment.tune.Range;
 import dev.earshot.runtime.experiment.tune.Tuner;
@@ -34,11 +35,14 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "tune",
         description = {
-            "Search a range of timeouts, or of another number, for the lowest latency, and confirm the winner on fresh seeds.",
+            "Search a range of timeouts, or of another number, for the lowest latency, until the winner is shown to be as good as every other value.",
             "Exit code 1 if a run violates a claim, and 2 if no winner is confirmed."
         })
 final class TuneCommand extends Question {
     private static final int RUNS_PER_REPETITION = 20;
+
+    /** Enough to tell 5 % where latencies vary as much as their mean. Most searches stop far sooner. */
+    private static final int INSTANCES = 100_000;
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The experiment, in YAML.")
     @Nullable
@@ -67,14 +71,15 @@ final class TuneCommand extends Question {
             paramLabel = "PERCENT",
             defaultValue = "5%",
             converter = CompareCommand.Percent.class,
-            description = "How much slower than the winner is still as good (default: 5%).")
+            description = "How much slower than the best is still as good (default: 5%).")
     double within;
 
     @Option(
             names = "--runs",
             paramLabel = "COUNT",
             converter = OptionValues.Positive.class,
-            description = "The most runs of a search, from 200 on (default: 20 times the file's repetitions).")
+            description =
+                    "The most runs of a search, from 200 on (default: 20 times the file's repetitions, or more to reach 100000 simulated instances).")
     @Nullable
     Integer runs;
 
@@ -126,11 +131,8 @@ final class TuneCommand extends Question {
                                 threads == null ? Runtime.getRuntime().availableProcessors() : threads,
                                 () -> bar.at(done.incrementAndGet(), (long) budget * grid.size(), "runs"))
                         .search(budget, whole.seed());
-                answer.add(
-                        fixed,
-                        result,
-                        ExperimentCommand.kept(classPath, console, result.last().summary()));
-                if (result.last().summary().broken().isPresent()) {
+                answer.add(fixed, result, ExperimentCommand.kept(classPath, console, result.summary()));
+                if (result.summary().broken().isPresent()) {
                     break;
                 }
             }
@@ -155,8 +157,13 @@ final class TuneCommand extends Question {
 
     private int budget(Experiment experiment) {
         if (runs == null) {
+            int affordable = experiment.settings().stream()
+                    .map(Setting::parameters)
+                    .mapToInt(it -> it.real() ? 0 : INSTANCES / it.instances())
+                    .min()
+                    .orElse(0);
             return (int) Math.max(
-                    Tuner.FEWEST_RUNS,
+                    Math.max(Tuner.FEWEST_RUNS, affordable),
                     Math.min(Integer.MAX_VALUE, (long) RUNS_PER_REPETITION * experiment.repetitions()));
         }
         if (runs < Tuner.FEWEST_RUNS) {

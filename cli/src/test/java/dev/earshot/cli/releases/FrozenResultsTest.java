@@ -60,12 +60,21 @@ class FrozenResultsTest {
     @EnumSource(to = "THIRD")
     void an_experiment_folder_compares_with_itself_and_with_a_new_one(Release release) {
         experiment("new", 6);
+        Answered.in(
+                folder,
+                "experiment",
+                Release.SECOND.file("experiment.yaml"),
+                "--set=repetitions=6",
+                "--set=rules=0.5",
+                "--set=catch-up=first",
+                "--out=same");
 
-        for (Path second : List.of(release.file("experiment"), folder.resolve("new"))) {
+        for (Path second : List.of(release.file("experiment"), folder.resolve("same"), folder.resolve("new"))) {
             Answered ran = Answered.in(folder, "experiment", "compare", release.file("experiment"), second);
 
             assertThat(ran.out()).contains("RESULT settings=2 regressions=0 only_first=0 only_second=0 ");
-            assertThat(ran.exit()).isZero();
+            // today's rules give other runs, and six of them cannot tell
+            assertThat(ran.exit()).as(ran.out()).isEqualTo(second.endsWith("new") ? 2 : 0);
         }
     }
 

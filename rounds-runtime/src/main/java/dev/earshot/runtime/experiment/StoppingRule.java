@@ -1,6 +1,7 @@
 package dev.earshot.runtime.experiment;
 
 import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.statistics.Contrast;
 import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Quantiles;
 import dev.earshot.runtime.statistics.Statistic;
@@ -30,9 +31,10 @@ public record StoppingRule(Statistic statistic, double within) {
         return new StoppingRule(Statistic.of(form.group(1)), within);
     }
 
-    /** Whether these instances are enough. */
+    /** Whether these instances are enough. A mean allows for timeouts that have not expired yet. */
     public boolean holds(Pool pool) {
-        return pool.interval(statistic).relativeError() <= within;
+        double unseen = statistic.isMean() ? pool.unseen(Contrast.RISK) : 0;
+        return StrictMath.hypot(pool.interval(statistic).relativeError(), unseen) <= within;
     }
 
     /** Whether these latencies, one for each run, are enough for a quantile. */

@@ -1,5 +1,7 @@
 package dev.earshot.runtime.plot;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +49,10 @@ record Axis(double low, double high, double first, double last, boolean logarith
                     }
                 }
             }
-            return ticks;
+            if (ticks.size() > 1) {
+                return ticks;
+            }
+            ticks.clear();
         }
         double raw = (high - low) / 5;
         double power = Math.pow(10, Math.floor(Math.log10(raw)));
@@ -61,18 +66,14 @@ record Axis(double low, double high, double first, double last, boolean logarith
         return ticks;
     }
 
-    /** A value as a label. */
-    static String label(double value) {
-        if (value == 0) {
-            return "0";
-        }
-        double size = Math.abs(value);
-        if (size >= 1e6) {
-            return Svg.number(value / 1e6) + "M";
-        }
-        if (size >= 1e4) {
-            return Svg.number(value / 1e3) + "k";
-        }
-        return size >= 0.01 ? Svg.number(value) : String.format(Locale.ROOT, "%.1e", value);
+    /** A tick as a label. All are plain decimals, and on a linear axis they have the same number of places. */
+    String label(double tick) {
+        int places = (logarithmic ? List.of(tick) : ticks())
+                .stream()
+                        .mapToInt(it -> new BigDecimal(it, new MathContext(6))
+                                .stripTrailingZeros()
+                                .scale())
+                        .reduce(0, Math::max);
+        return String.format(Locale.ROOT, "%,." + places + "f", tick);
     }
 }

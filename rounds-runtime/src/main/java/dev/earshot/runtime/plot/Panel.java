@@ -14,12 +14,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Panel(Frame frame, String name, List<Series> series) {
     /** From the palette of M. Okabe and K. Ito, "Color universal design", 2008. */
-    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#000000");
+    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#000000", "#009e73", "#cc79a7");
 
     private static final List<String> DASHES = List.of("", "7 3", "2 3", "9 3 2 3", "12 4");
     private static final String INK = "fill=\"#1d2126\"";
     private static final String GREY = "fill=\"#4a5158\"";
     private static final int HEIGHT = 260;
+    private static final int MARKER_DISTANCE = 60;
 
     /** The room for the sample of a line in the legend. */
     private static final int SAMPLE = 32;
@@ -78,7 +79,7 @@ record Panel(Frame frame, String name, List<Series> series) {
     /** The room left of the axis, for its label and its ticks. */
     static double margin(String yLabel, Axis y) {
         double ticks = y.ticks().stream()
-                .mapToDouble(tick -> Labels.width(Axis.label(tick), Labels.SIZE))
+                .mapToDouble(tick -> Labels.width(y.label(tick), Labels.SIZE))
                 .max()
                 .orElse(0);
         return Math.max(68, Labels.wrap(label(yLabel, y), Labels.SIZE, HEIGHT).size() * Labels.LINE + ticks + 18);
@@ -88,7 +89,7 @@ record Panel(Frame frame, String name, List<Series> series) {
         Axis x = frame.x();
         for (double tick : y.ticks()) {
             svg.line(x.first(), y.at(tick), x.last(), y.at(tick), "stroke=\"#e3e5e8\"");
-            svg.text(x.first() - 7, y.at(tick) + 4, "end", GREY, Axis.label(tick));
+            svg.text(x.first() - 7, y.at(tick) + 4, "end", GREY, y.label(tick));
         }
         svg.line(x.first(), y.first(), x.last(), y.first(), "stroke=\"#4a5158\"");
         svg.line(x.first(), y.last(), x.first(), y.first(), "stroke=\"#4a5158\"");
@@ -106,7 +107,7 @@ record Panel(Frame frame, String name, List<Series> series) {
     private double ticks(Svg svg, Axis y) {
         Axis x = frame.x();
         for (double tick : x.ticks()) {
-            String label = Axis.label(tick);
+            String label = x.label(tick);
             double last = x.last() + Plot.RIGHT - Labels.width(label, Labels.SIZE) / 2;
             svg.line(x.at(tick), y.last(), x.at(tick), y.first(), "stroke=\"#e3e5e8\"");
             svg.text(Math.min(last, x.at(tick)), y.first() + 16, "middle", GREY, label);
@@ -162,7 +163,9 @@ record Panel(Frame frame, String name, List<Series> series) {
                 row = bottom + Labels.LINE + 3;
                 at = left;
             }
-            svg.line(at, row - 4, at + 26, row - 4, stroke(i));
+            if (frame.categories().isEmpty()) {
+                svg.line(at, row - 4, at + 26, row - 4, stroke(i));
+            }
             marker(svg, at + 13, row - 4, i);
             List<String> lines = Labels.wrap(series.get(i).name(), Labels.SIZE, frame.width() - SAMPLE);
             for (int k = 0; k < lines.size(); k++) {
@@ -176,7 +179,12 @@ record Panel(Frame frame, String name, List<Series> series) {
 
     private void draw(Svg svg, Series one, int index, Axis y) {
         // bars of different lines beside each other
-        double shift = frame.steps() ? 0 : (index - (series.size() - 1) / 2.0) * 2.5;
+        double apart = frame.categories().isEmpty()
+                ? 2.5
+                : Math.min(12, frame.width() / frame.categories().size() / (series.size() + 1));
+        double shift = frame.steps() ? 0 : (index - (series.size() - 1) / 2.0) * apart;
+        // a curve has a marker now and then, which tells it from the others in grey
+        double nextMarker = frame.x().first() + MARKER_DISTANCE * (index + 0.5) / series.size();
         StringBuilder path = new StringBuilder();
         boolean broken = true;
         for (Point point : one.points()) {
@@ -187,7 +195,7 @@ record Panel(Frame frame, String name, List<Series> series) {
                 continue;
             }
             double py = y.at(point.y());
-            if (broken) {
+            if (broken || !frame.categories().isEmpty()) {
                 path.append("M");
             } else if (frame.steps()) {
                 path.append("H").append(Svg.number(px)).append("L");
@@ -196,7 +204,8 @@ record Panel(Frame frame, String name, List<Series> series) {
             }
             path.append(Svg.number(px)).append(' ').append(Svg.number(py));
             broken = false;
-            if (!frame.steps()) {
+            if (!frame.steps() || px >= nextMarker) {
+                nextMarker = px + MARKER_DISTANCE;
                 bar(svg, point, px, index, y);
                 marker(svg, px, py, index);
             }
@@ -232,7 +241,7 @@ record Panel(Frame frame, String name, List<Series> series) {
                 + (dash.isEmpty() ? "" : " stroke-dasharray=\"" + dash + "\"");
     }
 
-    /** Shapes differ too, for colour-blind readers. */
+    /** Shapes and fillings differ too, for print in grey and for colour-blind readers. */
     private static void marker(Svg svg, double x, double y, int index) {
         String shape = switch (index) {
             case 0 -> "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0";
@@ -241,6 +250,9 @@ record Panel(Frame frame, String name, List<Series> series) {
             case 4 -> "m0 4.2l4 -7h-8z";
             default -> "m0 -4.4l4.4 4.4l-4.4 4.4l-4.4 -4.4z";
         };
-        svg.path("M" + Svg.number(x) + " " + Svg.number(y) + shape, "fill=\"" + COLOURS.get(index) + "\"");
+        svg.path(
+                "M" + Svg.number(x) + " " + Svg.number(y) + shape,
+                "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.3\" fill=\""
+                        + (index % 2 == 0 ? COLOURS.get(index) : "#ffffff") + "\"");
     }
 }

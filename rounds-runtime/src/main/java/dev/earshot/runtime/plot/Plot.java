@@ -1,6 +1,8 @@
 package dev.earshot.runtime.plot;
 
 import dev.earshot.runtime.plot.Panel.Series;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,6 +119,32 @@ public final class Plot {
         Svg svg = new Svg(width, height, title);
         draw(svg, width);
         return svg.toString();
+    }
+
+    /** The points as CSV, in the units of the axes. */
+    public String csv() {
+        StringBuilder text = new StringBuilder("panel,line," + quoted(xLabel) + "," + quoted(yLabel) + ",low,high\n");
+        panels.forEach((panel, lines) -> lines.forEach(line -> line.points()
+                .forEach(it -> text.append(String.join(
+                                ",",
+                                quoted(panel),
+                                quoted(line.name()),
+                                categories.isEmpty() ? plain(it.x) : quoted(categories.get((int) it.x)),
+                                plain(it.y),
+                                plain(it.low),
+                                plain(it.high)))
+                        .append('\n'))));
+        return text.toString();
+    }
+
+    private static String quoted(String text) {
+        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    }
+
+    private static String plain(double value) {
+        return Double.isFinite(value)
+                ? new BigDecimal(value, new MathContext(9)).stripTrailingZeros().toPlainString()
+                : value > 0 ? "inf" : "";
     }
 
     /** Gives the height that it took. */

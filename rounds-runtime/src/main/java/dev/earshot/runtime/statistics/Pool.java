@@ -12,22 +12,28 @@ public final class Pool {
     /** A quantile with fewer instances beyond it is marked. */
     public static final int FEW = 10;
 
-    private static final double RISK = 0.05;
-
     /** The latencies of one run. */
     public record Part(long seed, Latencies latencies) {}
 
     private final List<Part> runs;
     private final Latencies all;
 
-    private Pool(List<Part> runs) {
+    private final double stall;
+
+    private Pool(List<Part> runs, double stall) {
+        this.stall = stall;
         this.runs = List.copyOf(runs);
         this.all = Latencies.merged(runs.stream().map(Part::latencies).toList());
     }
 
     /** Of these runs; empty if they have no instances. */
     public static Optional<Pool> of(List<Part> runs) {
-        return Optional.of(new Pool(runs)).filter(pool -> pool.all.count() > 0);
+        return of(runs, 0);
+    }
+
+    /** The same, where a rare event may delay an instance by so many nanoseconds. */
+    public static Optional<Pool> of(List<Part> runs, double stall) {
+        return Optional.of(new Pool(runs, stall)).filter(pool -> pool.all.count() > 0);
     }
 
     /** The merged histogram. */
@@ -53,7 +59,7 @@ public final class Pool {
     /** The estimate with its 95 % interval. A bound for which there are too few runs is infinite. */
     public Interval interval(Statistic statistic) {
         if (!statistic.isMean()) {
-            return quantile(statistic.part());
+            return quantile(statistic.part(), Contrast.RISK);
         }
         Interval mean = perInstance(Latencies::sum).interval().orElseThrow();
         return isLowerBound(statistic) ? new Interval(mean.low(), mean.estimate(), Double.POSITIVE_INFINITY) : mean;
@@ -63,7 +69,7 @@ public final class Pool {
      * Woodruff's method: an interval for the share of instances below the quantile, mapped back through the histogram. The
      * share is binomial in as many independent instances as the variance between runs implies.
      */
-    private Interval quantile(double part) {
+    private Interval quantile(double part, double risk) {
         double estimate = all.at(part);
         Ratio above = shareAbove(estimate);
         if (above.units() < 2) {
@@ -71,15 +77,15 @@ public final class Pool {
         }
         double size = (double) all.count();
         if (all.count() > above.units()) {
-            double fewRuns = Normal.Z95 / Ratio.student(above.units());
+            double fewRuns = Normal.above(risk) / Ratio.student(above.units(), risk);
             size = fewRuns
                     * fewRuns
                     * Math.min(effectiveSize(above), effectiveSize(shareAbove(Latencies.below(estimate))));
         }
         int n = (int) Math.max(1, Math.min(1e9, size));
         BinomialDistribution below = BinomialDistribution.of(n, part);
-        int low = below.inverseCumulativeProbability(RISK / 2);
-        int high = below.inverseSurvivalProbability(RISK / 2) + 1;
+        int low = below.inverseCumulativeProbability(risk);
+        int high = below.inverseSurvivalProbability(risk) + 1;
         return new Interval(
                 low == 0 ? Double.NEGATIVE_INFINITY : Math.min(estimate, all.at((low - 0.5) / n)),
                 estimate,
@@ -103,21 +109,47 @@ public final class Pool {
     }
 
     /**
-     * The one-sided p-value that these runs are slower than the others. For a quantile, it compares the shares of instances
-     * above the quantile of both together.
-     *
-     * @param paired whether runs with the same seed had the same random numbers
+     * The fraction that stalls could add to the mean without having shown in the sample. An event that none of n instances
+     * had can still have the probability ln(1 / risk) / n, which is the "rule of three" at a risk of 5 %.
      */
-    public double slowerThan(Pool other, Statistic statistic, boolean paired) {
+    public double unseen(double risk) {
+        return all.undecided() > 0
+                ? Double.POSITIVE_INFINITY
+                : stall == 0 ? 0 : -StrictMath.log(risk) * stall / all.sum();
+    }
+
+    /**
+     * A statistic of these runs divided by that of others. Runs with the same seed are pairs. The intervals of two
+     * quantiles are combined by the method of variance estimates recovery (MOVER).
+     *
+     * @param risk that a bound is wrong
+     */
+    public Contrast over(Pool baseline, Statistic statistic, double risk) {
         if (statistic.isMean()) {
-            return perInstance(Latencies::sum).exceeds(other.perInstance(Latencies::sum), paired);
+            return perInstance(Latencies::sum)
+                    .over(baseline.perInstance(Latencies::sum), risk)
+                    .allowing(baseline.unseen(risk), unseen(risk));
         }
-        if (estimate(statistic) <= other.estimate(statistic)) {
-            return 1;
-        }
-        // where many instances take the same time, the bound must not pass them
-        double bound = Math.min(
-                Latencies.merged(List.of(all, other.all)).at(statistic.part()), Latencies.below(estimate(statistic)));
-        return shareAbove(bound).exceeds(other.shareAbove(bound), paired);
+        Interval top = quantile(statistic.part(), risk);
+        Interval bottom = baseline.quantile(statistic.part(), risk);
+        double a = top.estimate();
+        double b = bottom.estimate();
+        // a few instances beyond the quantile can agree by chance, so the correlation is shrunk
+        double beyond =
+                Math.min((double) runs.size(), (double) all.count() * Math.min(statistic.part(), 1 - statistic.part()));
+        double correlation = shareAbove(a).correlation(baseline.shareAbove(b)) * beyond / (beyond + FEW);
+        return Contrast.of(
+                a == 0 && b == 0 ? 1 : a / b,
+                combined(distance(top.low(), a), distance(b, bottom.high()), correlation),
+                combined(distance(a, top.high()), distance(bottom.low(), b), correlation),
+                Math.min(runs.size(), baseline.runs.size()));
+    }
+
+    private static double distance(double low, double high) {
+        return low == high ? 0 : low <= 0 ? Double.POSITIVE_INFINITY : StrictMath.log(high / low);
+    }
+
+    private static double combined(double a, double b, double correlation) {
+        return Double.isInfinite(a + b) ? a + b : Math.sqrt(a * a + b * b - 2 * correlation * a * b);
     }
 }

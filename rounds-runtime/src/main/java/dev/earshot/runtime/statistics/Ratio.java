@@ -1,8 +1,10 @@
 package dev.earshot.runtime.statistics;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.commons.statistics.distribution.TDistribution;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Ratio {
-    private static final double RISK = 0.05;
 
     private record Sums(double top, double bottom) {}
 
@@ -57,8 +58,8 @@ public final class Ratio {
         return moment(2) * units() / (units() - 1);
     }
 
-    static double student(int units) {
-        return TDistribution.of(units - 1).inverseSurvivalProbability(RISK / 2);
+    static double student(int units, double risk) {
+        return TDistribution.of(units - 1).inverseSurvivalProbability(risk);
     }
 
     /**
@@ -70,7 +71,7 @@ public final class Ratio {
             return units.isEmpty() ? Optional.empty() : Optional.of(Interval.unbounded(estimate()));
         }
         double error = Math.sqrt(variance());
-        double t = student(units());
+        double t = student(units(), Contrast.RISK);
         double skew = error == 0 ? 0 : moment(3) / (6 * error * error * error);
         return Optional.of(new Interval(
                 Math.max(0, estimate() - error * widened(t, skew)),
@@ -82,28 +83,49 @@ public final class Ratio {
         return Math.abs(skew) < 1e-9 ? t : Math.max(t, (StrictMath.cbrt(1 + 6 * skew * (t - skew)) - 1) / (2 * skew));
     }
 
+    /** The correlation of two estimates, which comes from the runs that have the same seed. */
+    double correlation(Ratio other) {
+        double common = units.keySet().stream()
+                .mapToDouble(seed -> residual(seed) * other.residual(seed))
+                .sum();
+        return common == 0 ? 0 : common / Math.sqrt(moment(2) * other.moment(2));
+    }
+
     /**
-     * The one-sided p-value of a t-test that this ratio is larger than the other; 1 if it is not, or with fewer than two runs.
+     * This ratio divided by another, with an interval by the delta method on logarithms. Runs with the same seed are
+     * pairs, and runs without a partner count too.
      *
-     * @param paired whether runs with the same seed had the same random numbers; runs without a partner count too
+     * @param risk that a bound is wrong
      */
-    public double exceeds(Ratio other, boolean paired) {
+    public Contrast over(Ratio other, double risk) {
         int fewer = Math.min(units(), other.units());
-        double difference = estimate() - other.estimate();
-        if (fewer < 2 || !(difference > 1e-12 * estimate())) {
-            return 1;
+        double ratio = estimate() == other.estimate() ? 1 : estimate() / other.estimate();
+        if (fewer < 2) {
+            return Contrast.of(ratio, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, fewer);
         }
-        // the smaller sample may have missed the rare slow runs, so it is given at least the spread of the larger one
-        Ratio small = units() == fewer ? this : other;
-        Ratio large = units() == fewer ? other : this;
-        double missed = Math.max(0, large.variance() * large.units() / fewer - small.variance());
-        double variance = variance() + other.variance() + missed * (1 - (double) fewer / large.units());
-        if (paired) {
-            double common = units.keySet().stream()
-                    .mapToDouble(seed -> residual(seed) * other.residual(seed))
-                    .sum();
-            variance -= 2 * common * large.units() / (large.units() - 1);
+        double squares = 0;
+        double cubes = 0;
+        Set<Long> seeds = new LinkedHashSet<>(units.keySet());
+        seeds.addAll(other.units.keySet());
+        for (long seed : seeds) {
+            double influence = relative(residual(seed)) - other.relative(other.residual(seed));
+            squares += influence * influence;
+            cubes += influence * influence * influence;
         }
-        return variance <= 0 ? 0 : TDistribution.of(fewer - 1).survivalProbability(difference / Math.sqrt(variance));
+        double error = Math.sqrt(squares * fewer / (fewer - 1) + missed(other) + other.missed(this));
+        double skew = error == 0 ? 0 : cubes / (6 * error * error * error);
+        double t = student(fewer, risk);
+        return Contrast.of(ratio, error * widened(t, skew), error * widened(t, -skew), fewer);
+    }
+
+    private double relative(double value) {
+        return top == 0 ? 0 : value / estimate();
+    }
+
+    /** A smaller sample may have missed the rare slow runs, so it gets the variance that it lacks, in logarithms. */
+    private double missed(Ratio large) {
+        double share = (double) units() / large.units();
+        double lacking = share >= 1 ? 0 : (1 - share) * Math.max(0, large.variance() / share - variance());
+        return StrictMath.pow(StrictMath.log1p(relative(Math.sqrt(lacking))), 2);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -39,9 +40,25 @@ class PlotTest {
     }
 
     @Test
-    void labels_are_short() {
-        assertThat(List.of(Axis.label(0), Axis.label(0.5), Axis.label(20), Axis.label(12_000), Axis.label(2.5e6)))
-                .containsExactly("0", "0.5", "20", "12k", "2.5M");
+    void the_ticks_of_an_axis_have_one_format() {
+        assertThat(labels(0, 1, false)).isEqualTo("0.0 0.2 0.4 0.6 0.8 1.0");
+        assertThat(labels(0, 16_000, false)).isEqualTo("0 5,000 10,000 15,000");
+        assertThat(labels(0.0009, 1, true)).isEqualTo("0.001 0.01 0.1 1");
+        assertThat(labels(21, 44, true)).isEqualTo("25 30 35 40");
+    }
+
+    private static String labels(double low, double high, boolean logarithmic) {
+        Axis axis = new Axis(low, high, 0, 100, logarithmic);
+        return axis.ticks().stream().map(axis::label).collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void categories_are_not_joined_by_lines_and_are_named_in_the_data() {
+        Plot plot = new Plot("t", "x", "ms").line("a", List.of(new Plot.Point(0, 2, 1, 3), new Plot.Point(1, 0.5)));
+
+        assertThat(plot.svg()).containsPattern("[0-9]L[0-9]");
+        assertThat(plot.over(List.of("f(1, 2)", "g")).svg()).doesNotContainPattern("[0-9]L[0-9]");
+        assertThat(plot.csv()).isEqualTo("panel,line,x,ms,low,high\n,a,\"f(1, 2)\",2,1,3\n,a,g,0.5,0.5,0.5\n");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.earshot.runtime.statistics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -12,6 +13,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -83,7 +85,12 @@ class PoolTest {
             SplittableRandom random = new SplittableRandom(seed);
             LongFunction<Pool.Part> draw =
                     i -> run(i, 10, () -> random.nextInt(100) == 0 ? 5e9 : random.nextDouble(2e7));
-            alarms += pool(100, draw).slowerThan(pool(10, draw), Statistic.MEAN, false) < 0.05 ? 1 : 0;
+            alarms += pool(100, draw)
+                                    .over(pool(10, i -> draw.apply(~i)), Statistic.MEAN, 0.05)
+                                    .low()
+                            > 1
+                    ? 1
+                    : 0;
         }
         assertThat(alarms).isLessThanOrEqualTo(20);
     }
@@ -144,8 +151,52 @@ class PoolTest {
         Pool first = pool(30, i -> run(i, 1, () -> 1e6 * (i + 1)));
         Pool second = pool(30, i -> run(i, 1, () -> 1.1e6 * (i + 1)));
 
-        assertThat(second.slowerThan(first, Statistic.MEAN, false)).isGreaterThan(0.2);
-        assertThat(second.slowerThan(first, Statistic.MEAN, true)).isLessThan(1e-6);
-        assertThat(first.slowerThan(second, Statistic.MEAN, true)).isEqualTo(1);
+        Pool unpaired = pool(30, i -> run(~i, 1, () -> 1.1e6 * (i + 1)));
+        assertThat(unpaired.over(first, Statistic.MEAN, 0.2).verdict(0)).isEqualTo(Verdict.CANNOT_TELL);
+        assertThat(second.over(first, Statistic.MEAN, 1e-6).verdict(0.05)).isEqualTo(Verdict.WORSE);
+        assertThat(first.over(second, Statistic.MEAN, 1e-6).verdict(0)).isEqualTo(Verdict.AS_GOOD);
+    }
+
+    private static Contrast exponentials(int runs, double ratio, double shared, Statistic by, SplittableRandom random) {
+        double[] draws =
+                DoubleStream.generate(random::nextExponential).limit(runs).toArray();
+        return pool(
+                        runs,
+                        i -> run(
+                                i,
+                                1,
+                                () -> 1e4
+                                        * ratio
+                                        * (random.nextDouble() < shared ? draws[(int) i] : random.nextExponential())))
+                .over(pool(runs, i -> run(i, 1, () -> 1e4 * draws[(int) i])), by, Contrast.RISK);
+    }
+
+    @Test
+    @Tag("medium")
+    void the_interval_of_a_ratio_covers_the_true_one_with_and_without_pairs() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (Statistic by : List.of(Statistic.MEAN, Statistic.P50, Statistic.P90)) {
+            for (double shared : List.of(0.0, 0.8)) {
+                long misses = Stream.generate(() -> exponentials(100, 1.3, shared, by, random))
+                        .limit(300)
+                        .filter(it -> it.low() > 1.3 || it.high() < 1.3)
+                        .count();
+                assertThat(misses).as("%s, %s shared", by, shared).isLessThanOrEqualTo(22);
+            }
+        }
+    }
+
+    @Test
+    @Tag("medium")
+    void the_runs_that_are_said_to_be_needed_mostly_give_an_answer() {
+        SplittableRandom random = new SplittableRandom(2);
+        // two exponential samples of 50 have a relative standard error of 0.2
+        int needed = (int) Contrast.of(1.3, 0.4, 0.4, 50).runsNeeded(0.05).orElseThrow();
+
+        assertThat(Stream.generate(() -> exponentials(needed, 1.3, 0, Statistic.MEAN, random))
+                        .limit(100)
+                        .filter(it -> it.verdict(0.05) == Verdict.WORSE)
+                        .count())
+                .isBetween(70L, 95L);
     }
 }

@@ -1,13 +1,16 @@
 package dev.earshot.runtime.experiment.report;
 
+import dev.earshot.runtime.experiment.Stalls;
 import dev.earshot.runtime.experiment.run.AllInstances;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Quantiles;
 import dev.earshot.runtime.statistics.Ratio;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.DoubleStream;
@@ -24,6 +27,9 @@ public final class ComparedRuns {
     final double[] decided;
     final int refuted;
     final Ratio throughput;
+    final Ratio medians;
+    private final List<String> outcomes;
+    private final Set<Stalls> stalls;
     /** Whether the figures of single runs mislead, because they include a warm-up or are not independent. */
     final boolean onlyPooled;
     /** The seeds of the runs that share their random numbers. */
@@ -40,6 +46,9 @@ public final class ComparedRuns {
         private int refuted;
         boolean onlyPooled;
         final AllInstances instances = new AllInstances();
+        final Set<Stalls> stalls = new HashSet<>();
+        private final Ratio medians = new Ratio();
+        private final List<String> outcomes = new ArrayList<>();
         final Set<Long> shared = new HashSet<>();
 
         /** @param part the part of its instances that the run decided */
@@ -47,6 +56,9 @@ public final class ComparedRuns {
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
+            medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
+            outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
+                    + run.measured().get(Metric.THROUGHPUT));
             refuted += run.measured().get(Metric.BROKEN) > 0 ? 1 : 0;
         }
 
@@ -62,9 +74,21 @@ public final class ComparedRuns {
         this.refuted = runs.refuted;
         this.throughput = runs.instances.throughput();
         this.shared = runs.shared;
+        this.medians = runs.medians;
+        this.outcomes = runs.outcomes;
+        this.stalls = runs.stalls;
         this.onlyPooled = runs.onlyPooled;
         this.pool = runs.instances.pool();
         this.lacksHistograms = runs.instances.lacksHistograms();
+    }
+
+    /** Whether these are the other's runs, and no timeout that has yet to expire could tell them apart. */
+    boolean repeats(ComparedRuns other) {
+        return outcomes.equals(other.outcomes)
+                && stalls.equals(other.stalls)
+                && (pool.isEmpty()
+                        || other.pool.isEmpty()
+                        || pool.get().all().text().equals(other.pool.get().all().text()));
     }
 
     /** The latencies of all instances; empty if there are none, or histograms are lacking. */

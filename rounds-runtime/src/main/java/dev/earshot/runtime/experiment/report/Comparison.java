@@ -2,13 +2,14 @@ package dev.earshot.runtime.experiment.report;
 
 import dev.earshot.runtime.experiment.Design;
 import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.Stalls;
 import dev.earshot.runtime.experiment.run.Columns;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.ResultLines;
 import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
-import dev.earshot.runtime.notation.NamedValues;
-import dev.earshot.runtime.notation.Spelling;
+import dev.earshot.runtime.statistics.Contrast;
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Difference;
 import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Proportion;
@@ -16,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,8 +101,8 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     }
 
     /**
-     * The settings in which the second is worse, and by which criteria. Latency is worse if it grew significantly and
-     * by more than this fraction. The decided fraction is worse if it shrank significantly, and the refuted runs if
+     * The settings in which the second is worse, and by which criteria. Latency is worse if it grew by
+     * significantly more than this fraction. The decided fraction is worse if it shrank significantly, and the refuted runs if
      * their number grew significantly. The p-values are corrected for multiple tests (S. Holm, "A simple sequentially
      * rejective multiple test procedure", 1979). Two changes need no test: nothing is decided any more, or a claim is
      * refuted where none was.
@@ -113,7 +116,11 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                 && (question.setting().first().onlyPooled || question.setting().second().onlyPooled));
         settings.stream()
                 .filter(one -> !hasTooFewRuns(one, risk))
-                .forEach(one -> byP.addAll(ofAllInstances(one, threshold)));
+                .forEach(one -> ratios(one).forEach((criterion, ratio) -> {
+                    if (criterion != Criterion.MEDIAN && ratio.verdict(threshold) == Verdict.WORSE) {
+                        worse.get(one).add(criterion);
+                    }
+                }));
         byP.sort(Comparator.comparingDouble(Question::p));
         for (int i = 0; i < byP.size() && byP.get(i).p() <= RISK / (byP.size() - i); i++) {
             Question question = byP.get(i);
@@ -133,10 +140,28 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         return worse;
     }
 
-    /** The settings with too few runs for any difference to be significant. */
-    public List<Compared> undecided() {
+    /**
+     * The settings that are neither worse nor as good, each with the ratio that needs more runs. To be as good, the mean
+     * must be so, and no other figure may be both significantly higher and estimated beyond the threshold.
+     */
+    public Map<Compared, Contrast> undecided(double threshold) {
         double risk = RISK / questions(0).size();
-        return settings.stream().filter(one -> hasTooFewRuns(one, risk)).toList();
+        Set<Compared> worse = regressions(threshold).keySet();
+        Map<Compared, Contrast> open = new LinkedHashMap<>();
+        for (Compared one : settings) {
+            if (worse.contains(one)) {
+                continue;
+            }
+            ratios(one).forEach((criterion, ratio) -> {
+                boolean matters = criterion == Criterion.MEAN
+                        || !one.isPooled()
+                        || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
+                if (hasTooFewRuns(one, risk) || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
+                    open.putIfAbsent(one, ratio);
+                }
+            });
+        }
+        return open;
     }
 
     /** A warm-up that took all instances leaves no run to compare. */
@@ -146,16 +171,27 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                         .anyMatch(runs -> runs.onlyPooled && runs.pool().isEmpty());
     }
 
-    /** The p-values are doubled, to be two-sided as those of the medians are. */
-    private static List<Question> ofAllInstances(Compared one, double threshold) {
-        List<Question> questions = new ArrayList<>();
-        boolean paired = one.isPaired();
+    /**
+     * The costs of the second divided by those of the first. The means share one risk, and all other figures another.
+     * Without histograms, the mean of the runs' medians stands in for the mean.
+     */
+    public Map<Criterion, Contrast> ratios(Compared one) {
+        Map<Criterion, Contrast> ratios = new EnumMap<>(Criterion.class);
+        double risk = Contrast.RISK / settings.size();
+        double lesser = risk / Criterion.values().length;
         if (!Double.isNaN(one.first().throughput() + one.second().throughput())) {
-            questions.add(new Question(
-                    one,
+            ratios.put(
                     Criterion.THROUGHPUT,
-                    2 * one.first().throughput.exceeds(one.second().throughput, paired),
-                    one.first().throughput() > one.second().throughput() * (1 + threshold)));
+                    one.first()
+                            .throughput
+                            .over(one.second().throughput, lesser)
+                            .allowing(
+                                    one.first()
+                                            .pool()
+                                            .map(pool -> pool.unseen(risk))
+                                            .filter(Double::isFinite)
+                                            .orElse(0.0),
+                                    0));
         }
         if (one.isPooled()) {
             Pool first = one.first().pool().orElseThrow();
@@ -163,15 +199,16 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
             for (Criterion criterion : Criterion.values()) {
                 criterion
                         .statistic()
-                        .filter(it -> !first.isLowerBound(it) && !first.hasTooFew(it) && !second.hasTooFew(it))
-                        .ifPresent(it -> questions.add(new Question(
-                                one,
-                                criterion,
-                                2 * second.slowerThan(first, it, paired),
-                                second.estimate(it) > first.estimate(it) * (1 + threshold))));
+                        .filter(it -> !first.hasTooFew(it) && !second.hasTooFew(it))
+                        .ifPresent(it -> ratios.put(criterion, second.over(first, it, it.isMean() ? risk : lesser)));
             }
+        } else {
+            ratios.put(Criterion.MEDIAN, one.second().medians.over(one.first().medians, risk));
         }
-        return questions;
+        if (one.second().repeats(one.first())) {
+            ratios.replaceAll((criterion, ratio) -> Contrast.SAME);
+        }
+        return ratios;
     }
 
     /** Whether the second decided anything anywhere. */
@@ -188,16 +225,23 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         for (Compared one : settings) {
             ComparedRuns first = one.first();
             ComparedRuns second = one.second();
-            questions.add(latency(one, Criterion.MEDIAN, one.difference(), first.median(), second.median(), threshold));
+            double[] tolerated = scaled(first.latencies, 1 + threshold);
+            questions.add(latency(
+                    one,
+                    Criterion.MEDIAN,
+                    Difference.between(tolerated, second.latencies),
+                    first.median(),
+                    second.median(),
+                    threshold));
             if (!Double.isNaN(first.tail()) && !Double.isNaN(second.tail())) {
                 questions.add(new Question(
                         one,
                         Criterion.TAIL,
-                        Difference.longerTail(first.latencies, second.latencies, 0.9),
+                        Difference.longerTail(tolerated, second.latencies, 0.9),
                         second.tail() > first.tail() * (1 + threshold)));
             }
             if (first.withinRuns.length > 0 && second.withinRuns.length > 0) {
-                Difference within = Difference.between(first.withinRuns, second.withinRuns);
+                Difference within = Difference.between(scaled(first.withinRuns, 1 + threshold), second.withinRuns);
                 questions.add(latency(
                         one, Criterion.TAIL_WITHIN, within, first.tailWithin(), second.tailWithin(), threshold));
             }
@@ -211,6 +255,10 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
             }
         }
         return questions;
+    }
+
+    private static double[] scaled(double[] values, double factor) {
+        return Arrays.stream(values).map(value -> value * factor).toArray();
     }
 
     private static Question latency(
@@ -273,11 +321,9 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     }
 
     private static void addInstances(ComparedRuns.Builder runs, Run run, List<String> texts) {
-        runs.instances.add(
-                run,
-                (long) instances(texts),
-                Spelling.parse(texts.get(Key.LIMIT.ordinal()), NamedValues::span)
-                        .toNanos());
+        Stalls stalls = Stalls.of(key -> texts.get(key.ordinal()));
+        runs.stalls.add(stalls);
+        runs.instances.add(run, (long) instances(texts), stalls);
         boolean repeated =
                 texts.get(Key.RANDOM_NUMBERS.ordinal()).equals(Design.SHARED) && !runs.shared.add(run.seed());
         runs.onlyPooled |= repeated || !texts.get(Key.WARM_UP.ordinal()).equals(Key.WARM_UP.byDefault());

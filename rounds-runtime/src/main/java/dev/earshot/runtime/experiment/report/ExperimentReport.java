@@ -1,6 +1,7 @@
 package dev.earshot.runtime.experiment.report;
 
 import dev.earshot.runtime.experiment.run.AtomicFile;
+import dev.earshot.runtime.plot.Plot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,16 +13,22 @@ public final class ExperimentReport {
     private ExperimentReport() {}
 
     /**
-     * Writes {@code report.html} and a folder {@code plots} of SVG files.
+     * Writes {@code report.html} and a folder {@code plots} of SVG files, each with its data as CSV.
      *
      * @param environment further information, shown unchanged
      */
     public static void write(Summary summary, Path folder, Map<String, String> environment) {
-        Map<String, String> plots = Plots.of(summary);
+        Map<String, Plot> plots = TimePlots.of(summary);
+        plots.putAll(Plots.of(summary));
         try {
             Path pictures = Files.createDirectories(folder.resolve("plots"));
-            for (Map.Entry<String, String> plot : plots.entrySet()) {
-                AtomicFile.write(pictures.resolve(plot.getKey() + ".svg"), plot.getValue());
+            for (Map.Entry<String, Plot> plot : plots.entrySet()) {
+                AtomicFile.write(
+                        pictures.resolve(plot.getKey() + ".svg"),
+                        plot.getValue().svg());
+                AtomicFile.write(
+                        pictures.resolve(plot.getKey() + ".csv"),
+                        plot.getValue().csv());
             }
             AtomicFile.write(folder.resolve("report.html"), ReportPage.of(summary, plots, environment));
         } catch (IOException e) {

@@ -37,7 +37,7 @@ final class Plots {
     private final boolean numeric;
     private final boolean lacksHistograms;
     private final List<String> xs;
-    private final Map<String, String> plots = new LinkedHashMap<>();
+    private final Map<String, Plot> plots = new LinkedHashMap<>();
 
     private Plots(Summary summary) {
         this.experiment = summary.experiment();
@@ -67,8 +67,8 @@ final class Plots {
         return keys.stream().mapToInt(key -> experiment.axes().get(key).size()).reduce(1, (a, b) -> a * b);
     }
 
-    /** The plots, as SVG documents, by the names of their files without endings. */
-    static Map<String, String> of(Summary summary) {
+    /** The plots, by the names of their files without endings. */
+    static Map<String, Plot> of(Summary summary) {
         Plots plots = new Plots(summary);
         plots.all();
         return plots.plots;
@@ -214,11 +214,11 @@ final class Plots {
         for (List<SettingSummary> line : lines.values()) {
             plot.line(label(line.get(0), panelKeys), label(line.get(0), lineKeys), points(line, figure));
         }
-        plots.put(file, plot.svg());
+        plots.put(file, plot);
     }
 
     private Plot plot(String title, String unit) {
-        boolean time = numeric && xs.stream().anyMatch(text -> text.endsWith("s"));
+        boolean time = numeric && xs.stream().anyMatch(text -> text.matches(".*[sm]"));
         Plot plot = new Plot(title, x.word() + (time ? " in ms" : ""), unit);
         if (!numeric) {
             return plot.over(xs);
@@ -283,7 +283,7 @@ final class Plots {
                     .upTo(1);
             Metric.PREDICATES.forEach((metric, name) -> plot.line(
                     name, points(line.getValue(), setting -> setting.proportion(metric, Metric.ROUNDS_SEEN))));
-            plots.put("predicates" + file + (lines.size() == 1 ? "" : "-" + number), plot.svg());
+            plots.put("predicates" + file + (lines.size() == 1 ? "" : "-" + number), plot);
         }
     }
 
@@ -312,8 +312,8 @@ final class Plots {
                     tail.line(name, tail(all, setting.setting().limit().toNanos()));
                 });
             }
-            plots.put("tail" + file + (lines.size() == 1 ? "" : "-" + number), tail.svg());
-            plots.put("ecdf" + file + (lines.size() == 1 ? "" : "-" + number), plot.svg());
+            plots.put("tail" + file + (lines.size() == 1 ? "" : "-" + number), tail);
+            plots.put("ecdf" + file + (lines.size() == 1 ? "" : "-" + number), plot);
         }
     }
 

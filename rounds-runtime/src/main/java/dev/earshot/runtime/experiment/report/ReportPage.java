@@ -3,9 +3,13 @@ package dev.earshot.runtime.experiment.report;
 import dev.earshot.runtime.experiment.Design;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
+import dev.earshot.runtime.plot.Plot;
 import dev.earshot.runtime.plot.Svg;
+import dev.earshot.runtime.statistics.Contrast;
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Interval;
 import dev.earshot.runtime.statistics.Statistic;
 import dev.earshot.specs.Spec;
@@ -15,10 +19,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -29,15 +35,17 @@ final class ReportPage {
     /** Longer tables are not read; the rest is in summary.json. */
     private static final int MOST_ROWS = 400;
 
+    private static final double TOLERANCE = 0.05;
+
     private static final LatencyText LATENCY = new LatencyText(ReportPage::number);
 
     private final Summary summary;
     private final Experiment experiment;
-    private final Map<String, String> plots;
+    private final Map<String, Plot> plots;
     private final Map<String, String> environment;
     private final StringBuilder out = new StringBuilder();
 
-    private ReportPage(Summary summary, Map<String, String> plots, Map<String, String> environment) {
+    private ReportPage(Summary summary, Map<String, Plot> plots, Map<String, String> environment) {
         this.summary = summary;
         this.experiment = summary.experiment();
         this.plots = plots;
@@ -45,7 +53,7 @@ final class ReportPage {
     }
 
     /** The page. */
-    static String of(Summary summary, Map<String, String> plots, Map<String, String> environment) {
+    static String of(Summary summary, Map<String, Plot> plots, Map<String, String> environment) {
         ReportPage page = new ReportPage(summary, plots, environment);
         page.write();
         return page.out.toString();
@@ -132,45 +140,55 @@ final class ReportPage {
                 "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
                         + ". Only settings that decided at least " + Fastest.DECIDED_PERCENT
                         + " % of their instances are compared."
-                        + " The share that a setting decided is in parentheses.",
+                        + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
                 "muted");
         out.append("<div class=\"wrapped\">");
         open(
                 "setting",
-                "fastest " + experiment.x().word(),
+                experiment.x().word(),
                 "decided",
                 "mean latency, ms",
-                "not significantly slower",
-                "left out",
-                "lowest p99, ms");
-        groups.forEach((name, settings) -> {
-            Fastest fastest = Fastest.of(settings, Statistic.MEAN);
-            row(
-                    name.isEmpty() ? "all" : name,
-                    fastest.best().map(this::valueOfX).orElse("none decides"),
-                    fastest.best().map(ReportPage::share).orElse(""),
-                    fastest.best().map(it -> latency(it, Statistic.MEAN)).orElse(""),
-                    fastest.best().isEmpty() ? "" : withShares(fastest.rivals()),
-                    withShares(fastest.leftOut()),
-                    Fastest.of(settings, Statistic.P99)
-                            .best()
-                            .map(it -> latency(it, Statistic.P99) + " at " + valueOfX(it))
-                            .orElse(""));
-        });
+                "ratio to the fastest",
+                "answer",
+                "lowest");
+        groups.values().stream()
+                .limit(Math.max(
+                        1, MOST_ROWS / experiment.axes().get(experiment.x()).size()))
+                .forEach(settings -> ranking(settings, others));
         close();
         out.append("</div>\n");
     }
 
-    private String valueOfX(SettingSummary setting) {
-        return setting.setting().texts().get(experiment.x());
+    private void ranking(List<SettingSummary> settings, List<Key> others) {
+        Map<Setting, Contrast> ratios = Fastest.ratios(settings, Statistic.MEAN, TOLERANCE);
+        Map<Setting, String> lowest = new HashMap<>();
+        for (Statistic by : List.of(Statistic.MEAN, Statistic.P99)) {
+            Fastest.of(settings, by)
+                    .ifPresent(it -> lowest.merge(
+                            it.setting(),
+                            by.isMean() ? "mean" : "p99 of " + latency(it, by) + " ms",
+                            (a, b) -> a + ", " + b));
+        }
+        for (SettingSummary it : settings) {
+            Optional<Contrast> ratio = Optional.ofNullable(ratios.get(it.setting()));
+            row(
+                    others.isEmpty() ? "all" : Plots.label(it, others),
+                    valueOfX(it),
+                    share(it),
+                    latency(it, Statistic.MEAN),
+                    ratio.map(Contrast::text).orElse(""),
+                    ratio.map(ReportPage::answer).orElse("left out"),
+                    lowest.getOrDefault(it.setting(), ""));
+        }
     }
 
-    private String withShares(List<SettingSummary> settings) {
-        return settings.isEmpty()
-                ? "none"
-                : settings.stream()
-                        .map(setting -> valueOfX(setting) + " (" + share(setting) + ")")
-                        .collect(Collectors.joining(", "));
+    private static String answer(Contrast ratio) {
+        Verdict verdict = ratio.verdict(TOLERANCE);
+        return verdict.words() + (verdict == Verdict.CANNOT_TELL ? ": " + ratio.remedy(TOLERANCE) : "");
+    }
+
+    private String valueOfX(SettingSummary setting) {
+        return setting.setting().texts().get(experiment.x());
     }
 
     /** Rounded down, so that 100 % means all. */
@@ -201,13 +219,15 @@ final class ReportPage {
 
     private void plots() {
         out.append("<h2>Plots</h2>\n<div class=\"plots\">\n");
-        plots.forEach((file, svg) -> out.append("<figure id=\"plot-")
+        plots.forEach((file, plot) -> out.append("<figure id=\"plot-")
                 .append(text(file))
                 .append("\">")
-                .append(svg)
+                .append(plot.svg())
                 .append("</figure>\n"));
         out.append("</div>\n");
-        paragraph("Each plot is an SVG file of its own in the folder plots beside this page.", "muted");
+        paragraph(
+                "Each plot is an SVG file of its own in the folder plots beside this page, with its data as CSV.",
+                "muted");
     }
 
     private void table() {

@@ -213,6 +213,17 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
             notes.add("where latencies are missing, the warm-up took all instances; shorten it, or raise instances");
         }
+        experiment.until().ifPresent(rule -> {
+            long open = settings.stream()
+                    .filter(it -> it.runs().size() == experiment.repetitions())
+                    .flatMap(it -> it.latencies().stream())
+                    .filter(pool -> !rule.holds(pool))
+                    .count();
+            if (open > 0) {
+                notes.add(
+                        "until was not reached in " + open + " of " + settings.size() + " settings; raise repetitions");
+            }
+        });
         if (sum(Metric.CUT_OFF) > 0) {
             notes.add("limit is too short: runs were still deciding when it cut off " + sum(Metric.CUT_OFF) + " of "
                     + instances() + " instances, which latencies leave out; raise limit, or give a duration");

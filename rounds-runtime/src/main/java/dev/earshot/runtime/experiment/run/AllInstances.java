@@ -1,6 +1,7 @@
 package dev.earshot.runtime.experiment.run;
 
 import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.experiment.Stalls;
 import dev.earshot.runtime.statistics.Latencies;
 import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Ratio;
@@ -19,6 +20,9 @@ public final class AllInstances {
     private final List<Pool.Part> parts = new ArrayList<>();
     private final Ratio throughput = new Ratio();
     private boolean lacksHistograms;
+    private boolean mayStall;
+    private int timedOut;
+    private double timeouts;
 
     /** Of no runs. */
     public AllInstances() {}
@@ -26,14 +30,19 @@ public final class AllInstances {
     /** Of these runs of a setting. */
     public static AllInstances of(Setting setting, List<Run> runs) {
         AllInstances all = new AllInstances();
-        runs.forEach(run ->
-                all.add(run, setting.parameters().instances(), setting.limit().toNanos()));
+        Stalls stalls = Stalls.of(key -> setting.texts().getOrDefault(key, key.byDefault()));
+        runs.forEach(run -> all.add(run, setting.parameters().instances(), stalls));
         return all;
     }
 
-    /** Adds a run that was to have this many instances within this many nanoseconds. */
-    public void add(Run run, long instances, long limit) {
+    /** Adds a run that was to have this many instances. */
+    public void add(Run run, long instances, Stalls stalls) {
         Measurements measured = run.measured();
+        long limit = stalls.limit();
+        double timeout = measured.get(Metric.TIMEOUT_MEAN);
+        timeouts += Math.min((double) limit, Double.isNaN(timeout) ? stalls.timeout() : timeout);
+        timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
+        mayStall |= !stalls.causes().isEmpty();
         if (measured.histogram().isPresent()) {
             Latencies latencies = measured.histogram().get();
             parts.add(new Pool.Part(run.seed(), latencies));
@@ -65,7 +74,12 @@ public final class AllInstances {
 
     /** The latencies; empty if histograms are lacking, or the warm-up took all instances. */
     public Optional<Pool> pool() {
-        return lacksHistograms ? Optional.empty() : Pool.of(parts);
+        boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
+        return pool(byChance ? timeouts / parts.size() : 0);
+    }
+
+    Optional<Pool> pool(double stall) {
+        return lacksHistograms ? Optional.empty() : Pool.of(parts, stall);
     }
 
     /** All decisions over all the time, per second. */

@@ -308,7 +308,9 @@ public final class ExperimentRunner {
                     .mapToDouble(run -> run.measured().get(Metric.LATENCY))
                     .toArray());
         }
-        return all.pool().filter(rule::holds).isPresent();
+        // shards of 0.5.0 were stopped without regard to unseen timeouts
+        boolean former = runs.stream().anyMatch(run -> run.measured().layout() < 3);
+        return (former ? all.pool(0) : all.pool()).filter(rule::holds).isPresent();
     }
 
     private Run run(Setting setting, int repetition) throws InterruptedException {

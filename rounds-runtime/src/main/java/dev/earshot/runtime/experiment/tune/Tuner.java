@@ -1,39 +1,44 @@
 package dev.earshot.runtime.experiment.tune;
 
 import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.report.Fastest;
 import dev.earshot.runtime.experiment.report.SettingSummary;
 import dev.earshot.runtime.experiment.report.Summary;
-import dev.earshot.runtime.experiment.run.ExperimentRunner;
-import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.experiment.run.ShardedExperiment;
+import dev.earshot.runtime.statistics.Contrast;
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Statistic;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Searches a range for the lowest latency. A coarse scan is narrowed twice to the points that may be the best, each time
- * with a fifth of the runs. The rest confirm the winner on fresh seeds, because the runs that chose it flatter it.
+ * Searches a range for the lowest latency, as a race. A scan gives each point a few runs. Points that are worse than the
+ * leader drop out, gaps that could hide a winner get a new point, and the runs of the others are doubled. The leader is
+ * confirmed once it is as good as every rival. The risk is divided among the points and the looks, since the search stops
+ * at a look that favours the leader.
  */
 public final class Tuner {
     /** The smallest budget that gives each point a few runs. */
     public static final int FEWEST_RUNS = 200;
 
-    private static final int SEARCHES = 3;
-    private static final int SHARES = 5;
     private static final int SCANNED = 17;
-    private static final int NARROWED = 8;
-    /** After this many runs, a point that can no longer decide enough is dropped: such runs last until the limit. */
+    /** The runs of each point before the first look, if the budget allows. */
+    private static final int FIRST_LOOK = 16;
+    /** The runs that show whether a new point decides at all. */
     private static final int PILOT = 2;
 
-    /** Makes the experiment of a stage. */
+    /** Makes an experiment. */
     @FunctionalInterface
     public interface Study {
         /** One setting for each value, in this order, with shared random numbers. */
@@ -43,12 +48,23 @@ public final class Tuner {
     /**
      * What a search found.
      *
-     * @param last the confirmation; without a winner, the stage in which a claim was false or no point decided enough
-     * @param winner chosen before the confirmation
-     * @param confirmed whether it decided enough there, and no point beat it significantly and by more than the tolerance
-     * @param asGood the unbroken run of points around it that were within the tolerance there
+     * @param summary all runs
+     * @param points the runs at each point
+     * @param winner the leader; empty if a claim was false, or no point decided enough
+     * @param ratios of each point that decides to the best
+     * @param confirmed whether the winner is as good as every point, and no gap is left that could hide a better one
      */
-    public record Result(Stage last, Optional<Double> winner, boolean confirmed, List<Double> asGood, int runs) {}
+    public record Result(
+            Summary summary,
+            NavigableMap<Double, SettingSummary> points,
+            Optional<Double> winner,
+            Map<Double, Contrast> ratios,
+            boolean confirmed) {
+        /** The number of runs. */
+        public int runs() {
+            return summary.runs();
+        }
+    }
 
     private final Study study;
     private final Range range;
@@ -56,8 +72,6 @@ public final class Tuner {
     private final double within;
     private final int threads;
     private final Runnable afterRun;
-    private final NavigableSet<Double> tried = new TreeSet<>();
-    private int spent;
 
     /**
      * One search.
@@ -75,75 +89,92 @@ public final class Tuner {
 
     /** Searches with at most this many runs, {@code budget >= FEWEST_RUNS}. The result does not depend on threads. */
     public Result search(int budget, long seed) throws InterruptedException {
-        SplittableRandom seeds = new SplittableRandom(seed);
-        NavigableSet<Double> points = range.points(range.low(), range.high(), SCANNED);
-        double winner = range.low();
-        for (int i = 0; i < SEARCHES; i++) {
-            Stage stage = run(points, budget / SHARES, seeds.nextLong());
-            if (stage.best().isEmpty() || stage.summary().broken().isPresent()) {
-                return new Result(stage, Optional.empty(), false, List.of(), spent);
+        int first = Math.max(PILOT, Math.min(FIRST_LOOK, budget / (5 * SCANNED)));
+        int looks = Integer.SIZE - Integer.numberOfLeadingZeros(budget / first / 2);
+        Race race = new Race(goal, within, 2 * Contrast.RISK / (SCANNED * looks));
+        Collection<Double> next = range.points(range.low(), range.high(), SCANNED);
+        int level = first;
+        Map<Double, Integer> wanted = new LinkedHashMap<>();
+        next.forEach(point -> wanted.put(point, PILOT));
+        while (true) {
+            Summary summary = run(race, wanted, seed);
+            if (summary.broken().isPresent()) {
+                return new Result(summary, race.points, Optional.empty(), Map.of(), false);
             }
-            winner = stage.best().orElseThrow();
-            points = narrowed(stage, winner);
+            List<Double> rivals = race.rivals(first);
+            List<Double> gaps = gaps(race);
+            int left = budget - summary.runs();
+            int reached = level;
+            next = rivals.stream().filter(point -> race.runs(point) < reached).toList();
+            next = next.isEmpty() ? gaps : next;
+            if (next.isEmpty() && !rivals.isEmpty() && !isSettled(race, rivals, summary.runs() < budget / 10)) {
+                next = rivals;
+                level += Math.min(level, left / rivals.size());
+            }
+            for (double point : next) {
+                int has = race.runs(point);
+                int more = (has == 0 ? PILOT : Math.min(level, Math.max(first, 4 * has))) - has;
+                if (more <= left) {
+                    wanted.put(point, has + more);
+                    left -= more;
+                }
+            }
+            if (left == budget - summary.runs()) {
+                return result(summary, race, rivals, gaps.isEmpty());
+            }
         }
-        Stage last = run(points, budget - spent, seeds.nextLong());
-        if (last.summary().broken().isPresent()) {
-            return new Result(last, Optional.empty(), false, List.of(), spent);
-        }
-        boolean confirmed = last.isContender(winner, within);
-        double bound = last.score(winner) * (1 + within);
-        return new Result(
-                last,
-                Optional.of(winner),
-                confirmed,
-                confirmed ? List.copyOf(last.around(winner, point -> last.score(point) <= bound)) : List.of(),
-                spent);
     }
 
-    /** Points across all contenders and one step beyond, and close to the best. */
-    private NavigableSet<Double> narrowed(Stage stage, double best) {
-        NavigableSet<Double> contenders = stage.around(best, point -> stage.isContender(point, within));
-        NavigableSet<Double> points =
-                range.points(below(stage, contenders.first()), above(stage, contenders.last()), NARROWED);
-        points.addAll(range.points(below(stage, best), best, 3).tailSet(below(stage, best), false));
-        points.addAll(range.points(best, above(stage, best), 3).headSet(above(stage, best), false));
-        points.add(best);
-        return points;
+    /** A new point in each gap that could hide a winner. */
+    private List<Double> gaps(Race race) {
+        List<Double> points = List.copyOf(race.points.keySet());
+        return race.leader().stream()
+                .flatMap(leader -> IntStream.range(1, points.size())
+                        .boxed()
+                        .filter(i -> race.mayHideWinner(points.get(i - 1), points.get(i), leader))
+                        .flatMap(i -> range.points(points.get(i - 1), points.get(i), 3).stream()))
+                .filter(point -> race.runs(point) == 0)
+                .toList();
     }
 
-    private double below(Stage stage, double point) {
-        return Objects.requireNonNullElse(
-                stage.points().lowerKey(point), Objects.requireNonNullElse(tried.lower(point), point));
+    /** Whether the leader is as good as the best, and so are its rivals if there are runs to spare for them. */
+    private boolean isSettled(Race race, List<Double> rivals, boolean thorough) {
+        return race.leader()
+                .filter(leader -> (thorough ? rivals : List.of(leader))
+                        .stream().allMatch(point -> isAsGood(race, point, leader, rivals)))
+                .isPresent();
     }
 
-    private double above(Stage stage, double point) {
-        return Objects.requireNonNullElse(
-                stage.points().higherKey(point), Objects.requireNonNullElse(tried.higher(point), point));
+    private boolean isAsGood(Race race, double point, double leader, List<Double> rivals) {
+        return !race.at(point).latencies().orElseThrow().hasTooFew(goal)
+                && Fastest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
     }
 
-    private Stage run(NavigableSet<Double> points, int runs, long seed) throws InterruptedException {
-        tried.addAll(points);
-        int repetitions = runs / points.size();
-        Experiment experiment = study.of(points.stream().map(range::text).toList(), repetitions, seed);
-        ExperimentRunner.Progress progress = (done, all, earlier) -> afterRun.run();
-        List<Run> pilot = ShardedExperiment.some(experiment, setting -> PILOT, List.of(), threads, progress);
-        Summary first = Summary.of(experiment, pilot);
-        Summary summary = Summary.of(
-                experiment,
-                ShardedExperiment.some(
-                        experiment,
-                        setting -> isHopeless(first.settings().get(setting.index()), repetitions) ? PILOT : repetitions,
-                        pilot,
-                        threads,
-                        progress));
-        spent += summary.runs();
-        NavigableMap<Double, SettingSummary> byPoint = new TreeMap<>();
-        points.forEach(point -> byPoint.put(point, summary.settings().get(byPoint.size())));
-        return new Stage(summary, byPoint, goal);
+    private Result result(Summary summary, Race race, List<Double> rivals, boolean complete) {
+        Map<Double, Contrast> ratios = new TreeMap<>();
+        race.leader()
+                .ifPresent(leader -> race.points.keySet().stream()
+                        .filter(point -> Double.isFinite(race.score(point)))
+                        .forEach(point -> ratios.put(point, Fastest.ratio(point, leader, rivals, race::over))));
+        return new Result(summary, race.points, race.leader(), ratios, complete && isSettled(race, rivals, false));
     }
 
-    private static boolean isHopeless(SettingSummary pilot, int repetitions) {
-        double planned = (double) repetitions * pilot.setting().parameters().instances();
-        return 100 * (pilot.instances() - pilot.sum(Metric.DECIDED)) > (100 - Fastest.DECIDED_PERCENT) * planned;
+    /** Brings each point to its number of runs. Points keep the order in which they came, and so their settings' indices. */
+    private Summary run(Race race, Map<Double, Integer> wanted, long seed) throws InterruptedException {
+        List<Double> points = List.copyOf(wanted.keySet());
+        List<Integer> counts = List.copyOf(wanted.values());
+        Experiment experiment = study.of(points.stream().map(range::text).toList(), Collections.max(counts), seed);
+        ToIntFunction<Setting> growing =
+                it -> race.runs(points.get(it.index())) < counts.get(it.index()) ? counts.get(it.index()) : 0;
+        List<Run> earlier = race.points.values().stream()
+                .filter(it -> growing.applyAsInt(it.setting()) > 0)
+                .flatMap(it -> it.runs().stream())
+                .toList();
+        ShardedExperiment.some(experiment, growing, earlier, threads, (done, all, before) -> afterRun.run()).stream()
+                .collect(Collectors.groupingBy(Run::setting))
+                .forEach((index, runs) -> race.points.put(
+                        points.get(index),
+                        SettingSummary.of(experiment.settings().get(index), runs)));
+        return new Summary(experiment, points.stream().map(race::at).toList());
     }
 }

@@ -112,9 +112,11 @@ class ComparisonTest {
 
     @Test
     void of_three_runs_each_nothing_can_be_told_from_chance() {
-        assertThat(of(sample(3, i -> i), sample(3, i -> 100 + i)).undecided()).hasSize(1);
+        assertThat(of(sample(3, i -> i), sample(3, i -> 100 + i)).undecided(0.05))
+                .hasSize(1);
         assertThat(worse(sample(3, i -> i), sample(3, i -> 100 + i))).isEmpty();
-        assertThat(of(sample(8, i -> i), sample(8, i -> 100 + i)).undecided()).isEmpty();
+        assertThat(of(sample(8, i -> i), sample(8, i -> 100 + i)).undecided(0.05))
+                .isEmpty();
         assertThat(worse(sample(8, i -> i), sample(8, i -> 100 + i))).contains(Criterion.MEDIAN);
     }
 

@@ -94,9 +94,14 @@ class ExperimentReportTest {
         int[] millis = {5, 8, 8, 9};
 
         assertThat(page(timeouts, millis, new int[] {13, 20, 20, 20}))
-                .contains("all | 20ms | 100 % | 8 [8, 8] | 30ms (100 %) | 10ms (65 %) | 8* at 20ms<");
+                .contains(
+                        "all | 20ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | mean, p99 of 8* ms<",
+                        "all | 30ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | <",
+                        "all | 40ms | 100 % | 9 [9, 9] | 1.125 [1.125, 1.125] | worse | <")
+                .containsPattern("10ms . 65 % .* left out");
         assertThat(page(timeouts, millis, new int[] {13, 19, 0, 0}))
-                .contains("all | none decides |  |  |  | 10ms (65 %), 20ms (95 %), 30ms (0 %), 40ms (0 %) | <");
+                .containsPattern("20ms . 95 % .* left out")
+                .doesNotContain("| as good", "| mean");
     }
 
     @Test

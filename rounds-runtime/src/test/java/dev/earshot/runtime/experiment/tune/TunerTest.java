@@ -3,20 +3,18 @@ package dev.earshot.runtime.experiment.tune;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.experiment.Toys;
+import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Statistic;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class TunerTest {
-    /** Four messages in a row, each with a delay that is a function of the point and of the stage. */
-    private static Tuner.Result search(java.util.function.DoubleBinaryOperator millis, List<Long> seeds)
-            throws InterruptedException {
+    /** Four messages in a row, each with a delay that is a function of the point. */
+    private static Tuner.Result search(DoubleUnaryOperator millis) throws InterruptedException {
         Tuner.Study study = (values, repetitions, seed) -> {
-            seeds.add(seed);
             List<String> delays = values.stream()
-                    .map(value ->
-                            Math.round(1e6 * millis.applyAsDouble(Double.parseDouble(value), seeds.size())) + "ns")
+                    .map(value -> Math.round(1e6 * millis.applyAsDouble(Double.parseDouble(value))) + "ns")
                     .toList();
             return Toys.read(
                     "protocol: ToyLastVoting\ntimeout: 9s\nrepetitions: " + repetitions + "\ndelay: " + delays);
@@ -30,25 +28,27 @@ class TunerTest {
 
     @Test
     void it_finds_the_bottom_of_a_valley_and_the_range_within_five_percent() throws InterruptedException {
-        List<Long> seeds = new ArrayList<>();
 
-        Tuner.Result result = search((point, stage) -> valley(point, 37.77), seeds);
+        Tuner.Result result = search(point -> valley(point, 37.77));
+        List<Double> good = result.ratios().keySet().stream()
+                .filter(point -> result.ratios().get(point).verdict(0.05) == Verdict.AS_GOOD)
+                .toList();
 
         assertThat(result.confirmed()).isTrue();
         assertThat(result.winner().orElseThrow()).isBetween(36.0, 39.5);
         // exactly, from 30.2 to 47.2
-        assertThat(result.asGood().get(0)).isBetween(30.1, 33.0);
-        assertThat(result.asGood().get(result.asGood().size() - 1)).isBetween(43.0, 47.3);
-        assertThat(result.runs()).isBetween(180, 200);
-        assertThat(seeds).hasSize(4).doesNotHaveDuplicates();
+        assertThat(good.get(0)).isBetween(30.1, 33.0);
+        assertThat(good.get(good.size() - 1)).isBetween(43.0, 47.3);
+        assertThat(result.runs()).isLessThanOrEqualTo(200);
     }
 
     @Test
-    void a_winner_that_loses_on_fresh_seeds_is_not_confirmed() throws InterruptedException {
-        Tuner.Result result = search((point, stage) -> valley(point, stage < 4 ? 37.77 : 90), new ArrayList<>());
+    void it_follows_a_narrow_valley_that_loses_in_the_scan() throws InterruptedException {
+        // the scan has 8.66 and 13.3, where the latencies are 3.1 and 1.14
+        Tuner.Result result = search(point -> point < 10 ? 4 - point / 10 : Math.min(point / 11.7, valley(point, 300)));
 
-        assertThat(result.confirmed()).isFalse();
-        assertThat(result.asGood()).isEmpty();
+        assertThat(result.confirmed()).isTrue();
+        assertThat(result.winner().orElseThrow()).isBetween(10.0, 10.5);
     }
 
     private static List<String> points(String text, int count) {
