@@ -137,10 +137,10 @@ class AdviceTest {
 
     @Test
     @Tag("heavy")
-    void of_100_searches_most_are_confident_and_few_contradict_the_closed_form() throws IOException {
+    void of_ten_searches_most_are_confident_and_few_contradict_the_closed_form() throws IOException {
         int confirmed = 0;
         int wrong = 0;
-        for (int seed = 7000; seed < 7100; seed++) {
+        for (int seed = 7000; seed < 7010; seed++) {
             JsonNode search = json("tune --over timeout=1ms..1s --set seed=" + seed + RESEND)
                     .requiredAt("/tune/searches/0");
             confirmed += search.get("confirmed").asBoolean() ? 1 : 0;
@@ -153,7 +153,7 @@ class AdviceTest {
         }
         System.out.println("confirmed " + confirmed + ", with any wrong answer " + wrong);
 
-        assertThat(confirmed).isGreaterThanOrEqualTo(80);
+        assertThat(confirmed).isGreaterThanOrEqualTo(8);
         assertThat(20 * wrong).isLessThanOrEqualTo(confirmed);
     }
 

@@ -68,13 +68,12 @@ public final class ShardedExperiment {
     /** The first so many runs of each setting, in memory; the earlier ones are not made again. Not for a stopping rule. */
     public static List<Run> some(
             Experiment experiment,
-            ToIntFunction<Setting> repetitions,
+            ExperimentRunner.Simulator simulator, ToIntFunction<Setting> repetitions,
             List<Run> earlier,
             int threads,
             ExperimentRunner.Progress progress)
             throws InterruptedException {
-        ExperimentRunner runner = new ShardedExperiment(experiment, 1)
-                .runner(earlier, run -> {}, (setting, repetition) -> repetition < repetitions.applyAsInt(setting));
+        ExperimentRunner runner = new ExperimentRunner(experiment, new Memory(earlier, run -> {}), (setting, repetition) -> repetition < repetitions.applyAsInt(setting), simulator);
         runner.all(threads, progress);
         return runner.runs();
     }

@@ -30,7 +30,7 @@ final class Race {
     final NavigableMap<Double, SettingSummary> points = new TreeMap<>();
     private final Map<Prefix, Optional<Pool>> pools = new HashMap<>();
     private final Map<Pair, Contrast> ratios = new HashMap<>();
-    private final Statistic goal;
+    private final Map<Prefix, Double> scores = new HashMap<>(); private final Statistic goal;
     private final double within;
     private final double risk;
 
@@ -49,7 +49,7 @@ final class Race {
     }
 
     double score(double point) {
-        return Fastest.score(at(point), goal);
+        return scores.computeIfAbsent(new Prefix(point, runs(point)), all -> Fastest.score(at(point), goal));
     }
 
     /** The fastest of the deciding points with the most runs. Of equals it is the lowest, where a rare timeout costs least. */
@@ -63,7 +63,7 @@ final class Race {
     boolean isHopeless(double point) {
         SettingSummary it = at(point);
         return it.latencies().isEmpty()
-                || (!it.decides()
+                || (Double.isInfinite(score(point)) && !it.decides()
                         && 100 * it.decided().orElseThrow().high() < Fastest.DECIDED_PERCENT
                         && it.runs().stream()
                                         .filter(run -> run.measured().get(Metric.DECIDED)

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.experiment.tune;
 
+import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.report.Fastest;
@@ -43,6 +44,9 @@ public final class Tuner {
     public interface Study {
         /** One setting for each value, in this order, with shared random numbers. */
         Experiment of(List<String> values, int repetitions, long seed);
+
+/** What makes its simulated runs. */
+default ExperimentRunner.Simulator simulator() { return ExperimentRunner::simulated; }
     }
 
     /**
@@ -170,7 +174,7 @@ public final class Tuner {
                 .filter(it -> growing.applyAsInt(it.setting()) > 0)
                 .flatMap(it -> it.runs().stream())
                 .toList();
-        ShardedExperiment.some(experiment, growing, earlier, threads, (done, all, before) -> afterRun.run()).stream()
+        ShardedExperiment.some(experiment, study.simulator(), growing, earlier, threads, (done, all, before) -> afterRun.run()).stream()
                 .collect(Collectors.groupingBy(Run::setting))
                 .forEach((index, runs) -> race.points.put(
                         points.get(index),
