@@ -146,7 +146,7 @@ final class TuneAnswer {
         String percent = ExperimentAnswer.number(100 * within) + " %";
         if (!result.confirmed()) {
             Contrast ratio = ratio(result, winner).orElseThrow();
-            long rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
+            int rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
             String why = ratio.verdict(within) != Verdict.AS_GOOD
                     ? "another value may be faster by more than " + percent
                     : ofWinner(result).hasTooFew(goal)

@@ -68,12 +68,17 @@ public final class ShardedExperiment {
     /** The first so many runs of each setting, in memory; the earlier ones are not made again. Not for a stopping rule. */
     public static List<Run> some(
             Experiment experiment,
-            ExperimentRunner.Simulator simulator, ToIntFunction<Setting> repetitions,
+            ExperimentRunner.Simulator simulator,
+            ToIntFunction<Setting> repetitions,
             List<Run> earlier,
             int threads,
             ExperimentRunner.Progress progress)
             throws InterruptedException {
-        ExperimentRunner runner = new ExperimentRunner(experiment, new Memory(earlier, run -> {}), (setting, repetition) -> repetition < repetitions.applyAsInt(setting), simulator);
+        ExperimentRunner runner = new ExperimentRunner(
+                experiment,
+                new Memory(earlier, run -> {}),
+                (setting, repetition) -> repetition < repetitions.applyAsInt(setting),
+                simulator);
         runner.all(threads, progress);
         return runner.runs();
     }

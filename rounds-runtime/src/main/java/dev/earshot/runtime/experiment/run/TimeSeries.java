@@ -42,7 +42,8 @@ public final class TimeSeries {
     /** Adds to the interval at this fraction of the duration, if there is one. */
     void add(double when, Sum sum, double value) {
         if (when >= 0 && when < 1) {
-            sums[(int) (when * INTERVALS) * SUMS + sum.ordinal()] += value;
+            int interval = (int) (when * INTERVALS);
+            sums[interval * SUMS + sum.ordinal()] += value;
         }
     }
 

@@ -30,7 +30,8 @@ final class Race {
     final NavigableMap<Double, SettingSummary> points = new TreeMap<>();
     private final Map<Prefix, Optional<Pool>> pools = new HashMap<>();
     private final Map<Pair, Contrast> ratios = new HashMap<>();
-    private final Map<Prefix, Double> scores = new HashMap<>(); private final Statistic goal;
+    private final Map<Prefix, Double> scores = new HashMap<>();
+    private final Statistic goal;
     private final double within;
     private final double risk;
 
@@ -63,7 +64,8 @@ final class Race {
     boolean isHopeless(double point) {
         SettingSummary it = at(point);
         return it.latencies().isEmpty()
-                || (Double.isInfinite(score(point)) && !it.decides()
+                || (Double.isInfinite(score(point))
+                        && !it.decides()
                         && 100 * it.decided().orElseThrow().high() < Fastest.DECIDED_PERCENT
                         && it.runs().stream()
                                         .filter(run -> run.measured().get(Metric.DECIDED)

@@ -1,11 +1,11 @@
 package dev.earshot.runtime.experiment.tune;
 
-import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.report.Fastest;
 import dev.earshot.runtime.experiment.report.SettingSummary;
 import dev.earshot.runtime.experiment.report.Summary;
+import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.experiment.run.ShardedExperiment;
 import dev.earshot.runtime.statistics.Contrast;
@@ -45,8 +45,10 @@ public final class Tuner {
         /** One setting for each value, in this order, with shared random numbers. */
         Experiment of(List<String> values, int repetitions, long seed);
 
-/** What makes its simulated runs. */
-default ExperimentRunner.Simulator simulator() { return ExperimentRunner::simulated; }
+        /** What makes its simulated runs. */
+        default ExperimentRunner.Simulator simulator() {
+            return ExperimentRunner::simulated;
+        }
     }
 
     /**
@@ -174,7 +176,9 @@ default ExperimentRunner.Simulator simulator() { return ExperimentRunner::simula
                 .filter(it -> growing.applyAsInt(it.setting()) > 0)
                 .flatMap(it -> it.runs().stream())
                 .toList();
-        ShardedExperiment.some(experiment, study.simulator(), growing, earlier, threads, (done, all, before) -> afterRun.run()).stream()
+        ShardedExperiment.some(
+                        experiment, study.simulator(), growing, earlier, threads, (done, all, before) -> afterRun.run())
+                .stream()
                 .collect(Collectors.groupingBy(Run::setting))
                 .forEach((index, runs) -> race.points.put(
                         points.get(index),

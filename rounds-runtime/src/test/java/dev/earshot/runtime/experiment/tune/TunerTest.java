@@ -1,18 +1,20 @@
 package dev.earshot.runtime.experiment.tune;
 
-import dev.earshot.runtime.experiment.run.ExperimentRunner;
-import dev.earshot.runtime.experiment.run.Metric;
-import dev.earshot.runtime.experiment.Experiment;
-import dev.earshot.runtime.experiment.Key;
-import org.junit.jupiter.api.Tag;
-import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Toys;
+import dev.earshot.runtime.experiment.run.ExperimentRunner;
+import dev.earshot.runtime.experiment.run.Measurements;
+import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.statistics.Contrast.Verdict;
 import dev.earshot.runtime.statistics.Statistic;
-import java.util.List;import dev.earshot.runtime.experiment.run.Measurements;import org.apache.commons.statistics.distribution.NormalDistribution;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
+import org.apache.commons.statistics.distribution.NormalDistribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TunerTest {
@@ -72,37 +74,61 @@ class TunerTest {
         assertThat(points("p0@1ms..{2ms..8ms}", 3)).containsExactly("p0@1ms..2ms", "p0@1ms..4ms", "p0@1ms..8ms");
     }
 
-/** A message is sent again at each timeout until one is in time. Drawing that directly is far cheaper than rounds. */
-private static final class Retries implements Tuner.Study {
-@Override public Experiment of(List<String> values, int repetitions, long seed) {
-return Toys.read("protocol: ToyLastVoting\ndelay: log-normal(median 10ms, sigma 1.5)\nrandom-numbers: shared\nseed: " + seed + "\nrepetitions: " + repetitions + "\ntimeout: " + values); }
+    /** A message is sent again at each timeout until one is in time. Drawing that directly is far cheaper than rounds. */
+    private static final class Retries implements Tuner.Study {
+        @Override
+        public Experiment of(List<String> values, int repetitions, long seed) {
+            return Toys.read(
+                    "protocol: ToyLastVoting\ndelay: log-normal(median 10ms, sigma 1.5)\nrandom-numbers: shared\nseed: "
+                            + seed + "\nrepetitions: " + repetitions + "\ntimeout: " + values);
+        }
 
-@Override public ExperimentRunner.Simulator simulator() { return (setting, seed) -> {
-double timeout = Double.parseDouble(setting.texts().get(Key.TIMEOUT).replace("ms", ""));
-SplittableRandom random = new SplittableRandom(seed);
-double millis = 0; double delay;
-do { delay = 10 * StrictMath.exp(1.5 * random.nextGaussian()); millis += Math.min(delay, timeout); } while (delay > timeout);
-return new Measurements().set(Metric.DECIDED, 1).set(Metric.LATENCY, 1e6 * millis);
-}; }
+        @Override
+        public ExperimentRunner.Simulator simulator() {
+            return (setting, seed) -> {
+                double timeout =
+                        Double.parseDouble(setting.texts().get(Key.TIMEOUT).replace("ms", ""));
+                SplittableRandom random = new SplittableRandom(seed);
+                double millis = 0;
+                double delay;
+                do {
+                    delay = 10 * StrictMath.exp(1.5 * random.nextGaussian());
+                    millis += Math.min(delay, timeout);
+                } while (delay > timeout);
+                return new Measurements().set(Metric.DECIDED, 1).set(Metric.LATENCY, 1e6 * millis);
+            };
+        }
 
-/** With a delay X, it is E[min(X, t)] / P(X ≤ t), and lowest at 3.5 ms. */
-static double mean(double t) {
-double z = Math.log(t / 10) / 1.5;
-NormalDistribution normal = NormalDistribution.of(0, 1);
-return (10 * Math.exp(1.5 * 1.5 / 2) * normal.cumulativeProbability(z - 1.5) + t * normal.survivalProbability(z)) / normal.cumulativeProbability(z);
-} }
+        /** With a delay X, it is E[min(X, t)] / P(X ≤ t), and lowest at 3.5 ms. */
+        static double mean(double t) {
+            double z = Math.log(t / 10) / 1.5;
+            NormalDistribution normal = NormalDistribution.of(0, 1);
+            return (10 * Math.exp(1.5 * 1.5 / 2) * normal.cumulativeProbability(z - 1.5)
+                            + t * normal.survivalProbability(z))
+                    / normal.cumulativeProbability(z);
+        }
+    }
 
-@Test @Tag("heavy")
-void of_100_searches_most_are_confident_and_few_contradict_the_closed_form() throws InterruptedException {
-int confirmed = 0; int wrong = 0;
-for (int seed = 8000; seed < 8100; seed++) {
-Tuner.Result result = new Tuner(new Retries(), Range.of("1ms..1s"), Statistic.MEAN, 0.05, 1, () -> {}).search(100_000, seed);
-confirmed += result.confirmed() ? 1 : 0;
-wrong += result.ratios().entrySet().stream().anyMatch(it -> it.getValue().verdict(0.05) == (Retries.mean(it.getKey()) > 1.05 * Retries.mean(3.5) ? Verdict.AS_GOOD : Verdict.WORSE)) ? 1 : 0;
-System.out.println("up to seed " + seed + ": confirmed " + confirmed + ", with any wrong answer " + wrong);
-}
+    @Test
+    @Tag("heavy")
+    void of_100_searches_most_are_confident_and_few_contradict_the_closed_form() throws InterruptedException {
+        int confirmed = 0;
+        int wrong = 0;
+        for (int seed = 8000; seed < 8100; seed++) {
+            Tuner.Result result = new Tuner(new Retries(), Range.of("1ms..1s"), Statistic.MEAN, 0.05, 1, () -> {})
+                    .search(100_000, seed);
+            confirmed += result.confirmed() ? 1 : 0;
+            wrong += result.ratios().entrySet().stream()
+                            .anyMatch(it -> it.getValue().verdict(0.05)
+                                    == (Retries.mean(it.getKey()) > 1.05 * Retries.mean(3.5)
+                                            ? Verdict.AS_GOOD
+                                            : Verdict.WORSE))
+                    ? 1
+                    : 0;
+            System.out.println("up to seed " + seed + ": confirmed " + confirmed + ", with any wrong answer " + wrong);
+        }
 
-assertThat(confirmed).isGreaterThanOrEqualTo(80);
-assertThat(20 * wrong).isLessThanOrEqualTo(confirmed);
-}
+        assertThat(confirmed).isGreaterThanOrEqualTo(80);
+        assertThat(20 * wrong).isLessThanOrEqualTo(confirmed);
+    }
 }
