@@ -367,6 +367,14 @@ final class Induction implements AutoCloseable {
         return needed(goal.support, further, all -> briefly(goal, all));
     }
 
+    /** Whether the prover's long attempts prove the goal from its support. */
+    boolean isProvedAtLength(Goal goal) {
+        Outcome outcome = prover.prove(
+                prover.searched(List.of(sequent(goal, goal.support)), least).get(0), Prover.Patience.LITTLE);
+        budget.spend(Budget.PROOF + outcome.effort());
+        return outcome instanceof Outcome.Proved;
+    }
+
     /** Those of the lemmas from which the prover's first attempts prove the goal. */
     Optional<List<Lemma.At>> proveAtOnce(Goal goal, List<Lemma.At> lemmas) {
         return needed(List.of(), lemmas, all -> glance(goal, all));

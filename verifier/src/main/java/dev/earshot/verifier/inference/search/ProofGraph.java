@@ -44,6 +44,9 @@ final class ProofGraph {
 
     private final Stock stock;
 
+    /** A conjecture is probably true, so it gets the prover's long attempts, until those have failed once. */
+    private boolean isPatient = true;
+
     ProofGraph(Induction induction, Examples examples, Supporter supporter, Stock stock, Workers.Told progress) {
         this.induction = induction;
         this.examples = examples;
@@ -253,6 +256,10 @@ final class ProofGraph {
             return true;
         }
         boolean hasLearned = induction.failsInLargerGroup(goal);
+        if (!hasLearned && isPatient && goal.keeps.filter(stock::isConjectured).isPresent()) {
+            isPatient = isProved(goal, Optional.of(goal.support).filter(any -> induction.isProvedAtLength(goal)));
+            return isPatient;
+        }
         if (!hasLearned && goal.isClaimed() && goal.unhelpful.size() < RETRIES) {
             hasLearned = goal.support.stream()
                     .map(Lemma.At::lemma)

@@ -45,6 +45,11 @@ final class Stock {
         return basics;
     }
 
+    boolean isConjectured(Lemma.At lemma) {
+        return (invariants != null && invariants.contains(lemma))
+                || (achievements != null && achievements.contains(lemma));
+    }
+
     /** The conjectures that a goal may assume. The author's properties are taken for granted in finding them. */
     List<Lemma.At> conjectured(Goal goal, List<Lemma> properties) {
         List<Lemma.At> given = new ArrayList<>(basics());
