@@ -20,7 +20,7 @@ public final class Clocks {
 
     private static final long MILLI = 1_000_000;
 
-    /** A clock that keeps jumping is wrong, so no more jumps in a row are taken for suspends. */
+    /** A clock that keeps jumping is wrong, so the log waits after no more jumps in a row. */
     private static final int MOST_JUMPS = 3;
 
     private final String name;
@@ -77,11 +77,14 @@ public final class Clocks {
     /** Reads this member's wall clock, and returns the steady one. */
     public long readOwn() {
         long now = steady();
+        long before = own.unsettled(0);
         if (own.read(millis.getAsLong(), now)) {
             jumps = now - jumpedAt > WallClock.SETTLING ? 1 : jumps + 1;
             jumpedAt = now;
             if (jumps <= MOST_JUMPS) {
                 suspectSuspend();
+            } else {
+                raiseCeilings(before);
             }
         }
         return now;
@@ -98,6 +101,16 @@ public final class Clocks {
             if (other != null && other.isFresh) {
                 other.isFresh = false;
                 other.lastFresh = other.at(0);
+            }
+        }
+    }
+
+    /** The jump from this offset may still be a suspend, in which the other clocks have moved as far. */
+    private void raiseCeilings(long before) {
+        for (WallClock other : others.values()) {
+            if (other != null) {
+                long lead = Math.max(0, other.unsettled(0) - before);
+                other.ceiling = Math.max(other.ceiling, own.unsettled(0) + lead);
             }
         }
     }
@@ -144,7 +157,9 @@ public final class Clocks {
         if (clock == null || !number.matches("\\d{1,18}")) {
             return false;
         }
-        clock.ceiling = reading - Long.parseLong(number);
+        long sent = Long.parseLong(number);
+        boolean mayBeOld = jumps > MOST_JUMPS && sent <= jumpedAt;
+        clock.ceiling = mayBeOld ? Math.max(clock.ceiling, reading - sent) : reading - sent;
         if (clock.isFresh) {
             return false;
         }
