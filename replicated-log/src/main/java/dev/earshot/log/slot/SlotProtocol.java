@@ -33,6 +33,7 @@ public final class SlotProtocol {
     private final int proposal;
     private final FastPaths paths;
     private @Nullable ReferenceCodecs<Batch> comparing;
+    private @Nullable ReferenceCodecs<Batch> shared;
 
     private SlotProtocol(Protocol<?> protocol, int proposal, FastPaths paths) {
         this.protocol = protocol;
@@ -50,6 +51,7 @@ public final class SlotProtocol {
         this.rounds = same.rounds;
         this.pair = same.pair;
         this.proposal = same.proposal;
+        this.shared = same.shared;
         this.paths = paths;
     }
 
@@ -151,9 +153,16 @@ public final class SlotProtocol {
         return protocol;
     }
 
-    /** New codecs for its messages and states, for one thread. */
+    /** The same for members that all run on one thread. They share their codecs, which are costly to make. */
+    public SlotProtocol onOneThread() {
+        SlotProtocol same = new SlotProtocol(this, paths);
+        same.shared = codecs();
+        return same;
+    }
+
+    /** Codecs for its messages and states, for one thread. */
     public ReferenceCodecs<Batch> codecs() {
-        return new ReferenceCodecs<>(protocol, Batch.class);
+        return shared == null ? new ReferenceCodecs<>(protocol, Batch.class) : shared;
     }
 
     /** The constraint that rules out a group of n voters, if one does. */

@@ -22,6 +22,10 @@ public enum Algorithm {
     @SuppressWarnings("ImmutableEnumChecker")
     private @Nullable SlotProtocol protocol;
 
+    @SuppressWarnings({"ImmutableEnumChecker", "ThreadLocalUsage"})
+    private final ThreadLocal<SlotProtocol> simulated =
+            ThreadLocal.withInitial(() -> protocol().onOneThread());
+
     Algorithm(Supplier<SlotProtocol> maker) {
         this.maker = maker;
     }
@@ -36,7 +40,16 @@ public enum Algorithm {
 
     /** The same with the fast paths that the verifier grants. */
     public SlotProtocol proved() {
-        return protocol().proved(this == SLOT_PAXOS || this == LAST_VOTING ? 2 : 0, true);
+        return proved(protocol());
+    }
+
+    private SlotProtocol proved(SlotProtocol plain) {
+        return plain.proved(this == SLOT_PAXOS || this == LAST_VOTING ? 2 : 0, true);
+    }
+
+    /** One of the two, for a member that runs on this thread. */
+    SlotProtocol simulated(boolean isPlain) {
+        return isPlain ? simulated.get() : proved(simulated.get());
     }
 
     /** Whether so many of n voters can decide. */

@@ -135,6 +135,6 @@ final class World {
     /** Most members have the proved fast paths. The replay in lock-step knows them for the default protocol alone. */
     SlotProtocol protocol(String member) {
         boolean isPlain = observers != null || Math.floorMod(seed / 8 + member.hashCode(), 7) == 0;
-        return isPlain ? scenario.algorithm().protocol() : scenario.algorithm().proved();
+        return scenario.algorithm().simulated(isPlain);
     }
 }
