@@ -317,11 +317,15 @@ class LauncherTest {
         "simulate --runs=1000000 X, '', -XX:MaxInlineLevel=6",
         "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
         "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2",
+        "log serve group.conf p0, '', -XX:MaxInlineLevel=6",
+        "log local, '', -XX:MaxInlineLevel=6",
+        "log serve group.conf p0, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
+        "log status, '', ''",
         "verify X, '', -XX:TieredStopAtLevel=1",
         "verify --no-cache --all, '', -XX:-OmitStackTraceInFastThrow -XX:MaxInlineLevel=6",
         "verify --all, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2"
     })
-    void only_a_long_simulation_and_the_catalogue_get_the_optimising_compiler(String command, String own, String flag)
+    void long_work_gets_the_optimising_compiler_with_little_inlining(String command, String own, String flag)
             throws Exception {
         script(folder.resolve("jdk/bin/java"), PRINT_ARGUMENTS);
 

@@ -23,7 +23,8 @@ choose_options() {
   case $command in verify) ;; log) young=${young:+growing-generation} ;; *) young= ;; esac
   case $command in
     # where code of ours runs long, not the solver, the optimising compiler is worth what it costs
-    run | sample | node | propose | worker | log) compiler= ;;
+    run | sample | node | propose | worker) compiler= ;;
+    log) case $subcommand in serve | local) compiler=${compiler:+$inlining} ;; *) compiler= ;; esac ;;
     simulate)
       previous=
       for argument; do
