@@ -26,7 +26,7 @@ enum PlantedBug {
     TIME_OF_ONE_CLOCK(Check.TIME, "clock/LogClock", "readings[count - majority]", "readings[count - 1]"),
     TIME_WAITS_FOR_THE_CLOCKS(Check.TIME, "clock/LogClock", "anchor + elapsed - elapsed / SLEW", "anchor"),
     LOCK_NOT_PROLONGED(Check.EXPIRY, "clock/LogClock", "return doubt;", "return 0;"),
-    SUSPEND_IGNORED(Check.EXPIRY, "clock/Clocks", "jumps <= MOST_JUMPS", "jumps < 0"),
+    SUSPEND_IGNORED(Check.EXPIRY, "clock/Clocks", "getAsLong(), now))", "getAsLong(), now) && now < 0)"),
     READ_CHASES_WRITES(Check.LATENCY, "replica/Reads", "reply.touched() < old.touched()", "true"),
     PHASE_LEFT_AT_A_FIXED_TIME(Check.LATENCY, "replica/Window", "&& waited > Math.max(", "|| waited > Math.max("),
     EARLY_CHUNK_APPLIED(Check.SESSION_ORDER, "replica/State", "case EARLY -> null;", "case EARLY -> execute(chunk);"),
