@@ -34,7 +34,9 @@ final class Election {
     /** The driver that the present attempt is to replace. */
     private @Nullable Seat missed;
 
-    private @Nullable String supported;
+    /** The candidates that this member has supported since it last had a leader. */
+    private final Set<String> supported = new HashSet<>();
+
     private long canvassAt;
     private boolean hasWon;
     private long wonUntil;
@@ -128,7 +130,7 @@ final class Election {
         int rank = state.membership.head().process(host.name, host.disk);
         if (rank < 0 || isSelf(driver) || isAble(driver)) {
             missed = null;
-            supported = null;
+            supported.clear();
             canvasses.clear();
             return false;
         }
@@ -166,9 +168,8 @@ final class Election {
         long timeout = host.settings.timeout();
         // a candidate that asks again is still at work, and will ask once more within a timeout
         canvassAt = host.now()
-                + (by.name().equals(supported) ? timeout : timeout / 4)
+                + (supported.add(by.name()) ? timeout / 4 : timeout)
                 + Math.floorMod(host.ports.random(), timeout / 2);
-        supported = by.name();
         // of two whose canvasses cross, only the later in turn withdraws; otherwise neither would win
         if (isEarlier) {
             hasWon = false;

@@ -29,6 +29,11 @@ class SimulationTest {
     }
 
     @Test
+    void several_candidates_on_slow_disks_leave_the_slots_to_one() {
+        assertThat(new SlowRun(Schedule.of(119_808), null).run()).isLessThan(1);
+    }
+
+    @Test
     void an_acknowledgement_that_overtakes_its_proposal_does_not_delay_a_failover() {
         assertThat(pass(743_064, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
         assertThat(pass(967_704, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
