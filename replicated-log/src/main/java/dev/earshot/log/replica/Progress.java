@@ -165,7 +165,7 @@ final class Progress {
             peer.goalAt = host.now();
         }
         if (peer.commit >= peer.goal) {
-            proposals.add(new Part.Seated(peer.name(), peer.contact.disk));
+            proposals.seat(new Part.Seated(peer.name(), peer.contact.disk), peer.commit);
         }
     }
 

@@ -40,6 +40,9 @@ final class Proposals {
     /** Chunks in undecided slots keep their keys, so that a repeat takes no second slot. */
     private final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
 
+    /** The last slot for which this member has proposed a seat. */
+    private long seatedIn;
+
     private long bytes;
     private long nonce;
     private long dueAt;
@@ -65,8 +68,14 @@ final class Proposals {
         }
     }
 
-    void add(Part.Seated part) {
-        seated.add(part);
+    /**
+     * Proposes a seat for a disk that has applied this slot, unless it lacks a change of the seats. A lost disk has never
+     * applied the seating of its successor, so its late frames cannot undo that.
+     */
+    void seat(Part.Seated part, long commit) {
+        if (commit >= Math.max(seatedIn, state.membership.latest().from() - 1)) {
+            seated.add(part);
+        }
     }
 
     /**
@@ -99,6 +108,7 @@ final class Proposals {
             parts.add(new Part.Upgraded());
         }
         long time = clock.propose();
+        seatedIn = seated.isEmpty() ? seatedIn : slot;
         seated.clear();
         dueAt = host.now() + Math.min(PACE, host.settings.retry() / 16);
         for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {

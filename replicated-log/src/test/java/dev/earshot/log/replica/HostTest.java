@@ -8,6 +8,7 @@ import dev.earshot.log.data.BatchFormat;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Part;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
@@ -103,6 +104,31 @@ class HostTest {
 
         assertThat(sent).contains(new Sent("p1", new Message.Support(9)));
         assertThat(sent(Message.Wake.class).isEmpty()).isNotEqualTo(wins);
+    }
+
+    @Test
+    void a_late_frame_wins_no_seat_while_that_of_the_next_disk_is_proposed() {
+        receive("p0", 0, new Message.Genesis(new Config(GENESIS.seats(), "p2", 0)));
+
+        hearDiskOfP1(DISK + 2, 0);
+        hearDiskOfP1(DISK + 1, 0);
+
+        assertThat(seatings()).containsExactly(new Part.Seated("p1", DISK + 2));
+    }
+
+    @Test
+    void a_disk_takes_the_seat_of_another_only_after_it_has_applied_that_seating() {
+        receive("p0", 0, new Message.Genesis(new Config(GENESIS.seats(), "p2", 0)));
+        for (int slot = 1; slot <= Limits.WINDOW; slot++) {
+            List<Part> parts = slot == 1 ? List.of(new Part.Seated("p1", DISK + 1)) : List.of();
+            receive("p0", slot, new Message.Decided(slot, new Batch(1, slot, "p0", parts)));
+        }
+
+        hearDiskOfP1(DISK, 0);
+        assertThat(seatings()).isEmpty();
+
+        hearDiskOfP1(DISK, Limits.WINDOW);
+        assertThat(seatings()).containsExactly(new Part.Seated("p1", DISK));
     }
 
     @Test
@@ -322,6 +348,21 @@ class HostTest {
                 .distinct()
                 .map(said -> ((Batch) said.payload()).parts().size())
                 .toList();
+    }
+
+    private List<Part> seatings() {
+        return sent(Message.Said.class).stream()
+                .distinct()
+                .flatMap(said -> ((Batch) said.payload()).parts().stream())
+                .filter(Part.Seated.class::isInstance)
+                .toList();
+    }
+
+    private void hearDiskOfP1(long disk, long commit) {
+        Packet packet = new Packet("a", 1, commit, 0, commit, 0, List.of(new Message.Status(true, false)));
+        host.receive("p1", new Frame(disk, disk, true, List.of(packet)));
+        host.step();
+        sync();
     }
 
     private void sync() {

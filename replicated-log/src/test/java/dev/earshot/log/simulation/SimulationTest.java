@@ -34,6 +34,12 @@ class SimulationTest {
     }
 
     @Test
+    void a_late_frame_gives_a_lost_disk_no_seat() {
+        assertThat(pass(139_816, 1).runsWith.get(Event.DISK_LOST)).isOne();
+        assertThat(pass(205_216, 1).runsWith.get(Event.DISK_LOST)).isOne();
+    }
+
+    @Test
     void an_acknowledgement_that_overtakes_its_proposal_does_not_delay_a_failover() {
         assertThat(pass(743_064, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
         assertThat(pass(967_704, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
