@@ -28,7 +28,7 @@ public final class Clocks {
     private final LongSupplier nanos;
     private final LongSupplier millis;
     private final Consumer<String> notices;
-    private final long longestGap;
+    private final long timeout;
     /** Null for a member that was heard, but tells no time. */
     private final Map<String, @Nullable WallClock> others = new HashMap<>();
 
@@ -55,7 +55,7 @@ public final class Clocks {
         this.nanos = nanos;
         this.millis = millis;
         this.notices = notices;
-        longestGap = timeout + FAR * MILLI;
+        this.timeout = timeout;
         monotonic = nanos.getAsLong();
         own = new WallClock(millis.getAsLong(), 0);
     }
@@ -64,7 +64,7 @@ public final class Clocks {
     long steady() {
         long gap = nanos.getAsLong() - monotonic;
         monotonic += gap;
-        if (gap < 0 || gap > longestGap) {
+        if (gap < 0 || gap > timeout + FAR * MILLI) {
             others.clear();
             paused();
             own = new WallClock(millis.getAsLong(), steadyNanos / MILLI);
@@ -158,6 +158,11 @@ public final class Clocks {
             return false;
         }
         long sent = Long.parseLong(number);
+        // an echo that has waited at a paused member would add that pause to a ceiling which still holds
+        boolean isLate = steadyNanos / MILLI - sent > timeout / MILLI;
+        if (isLate && clock.isFresh && clock.atMost(0) <= clock.ceiling + WallClock.TOLERANCE) {
+            return false;
+        }
         boolean mayBeOld = jumps > MOST_JUMPS && sent <= jumpedAt;
         clock.ceiling = mayBeOld ? Math.max(clock.ceiling, reading - sent) : reading - sent;
         if (clock.isFresh) {

@@ -137,6 +137,32 @@ class LogClockTest {
     }
 
     @Test
+    void an_echo_that_has_waited_at_a_paused_member_prolongs_no_key() {
+        assertThat(doubtAfterLateAnswer(0)).isZero();
+    }
+
+    @Test
+    void a_late_answer_counts_in_full_if_the_clock_has_moved() {
+        assertThat(doubtAfterLateAnswer(1000)).isEqualTo(4500);
+    }
+
+    /** The echo waits for 3.5 s at p1, whose clock takes this step meanwhile. The answer travels for 0.5 s. */
+    private long doubtAfterLateAnswer(long step) {
+        errors.remove("p2");
+        start(date);
+        assertThat(errorAfter(5000)).isZero();
+        String echo = clocks.echo();
+        date += 4000;
+        monotonic += 4000;
+
+        clocks.heard("p1", date + step - 500);
+        clocks.answered("p1", echo, date + step - 500);
+
+        assertThat(errorAfter(0)).isZero();
+        return clock.doubt();
+    }
+
+    @Test
     void among_members_that_tell_no_time_the_own_clock_counts() {
         start(date - HOUR);
 

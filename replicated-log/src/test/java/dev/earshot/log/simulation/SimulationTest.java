@@ -40,6 +40,11 @@ class SimulationTest {
     }
 
     @Test
+    void members_that_pause_in_turn_on_long_links_do_not_add_the_pause_to_a_lock() {
+        assertThat(new SlowRun(Schedule.of(182_272), null).run()).isLessThan(1);
+    }
+
+    @Test
     void an_acknowledgement_that_overtakes_its_proposal_does_not_delay_a_failover() {
         assertThat(pass(743_064, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
         assertThat(pass(967_704, 1).runsWith.get(Event.FAILOVER_TIMED)).isOne();
