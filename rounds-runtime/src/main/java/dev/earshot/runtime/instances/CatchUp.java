@@ -6,6 +6,7 @@ import dev.earshot.runtime.wire.Recap;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,8 +29,8 @@ public final class CatchUp {
 
     /** The rest of the member. */
     public interface Host {
-        /** Whether the peer speaks a wire with these parts. */
-        boolean recaps(int peer);
+        /** The version of the wire with the peer; 0 until they have met. */
+        int wire(int peer);
 
         /** Returns false if no frame can hold the part. */
         boolean send(int to, Recap part);
@@ -46,9 +47,13 @@ public final class CatchUp {
     private final Host host;
     private final List<Received> received = new ArrayList<>();
     private final Map<Integer, Recap.Answer> answers = new TreeMap<>();
+
+    /** When each peer that owes an answer was asked, or has last sent a result. */
+    private final Map<Integer, Long> answering = new TreeMap<>();
+
     private boolean asks;
     private long nextQuestion = Long.MIN_VALUE;
-    private long firstAnswered;
+    private long waitingSince;
     private int runsAsked;
     private int learned;
 
@@ -72,26 +77,33 @@ public final class CatchUp {
 
     /** Call this after the proposals of a turn, so that learned instances take no place from them. */
     public void tick(PidSet suspected, long now) {
-        boolean due =
-                now >= nextQuestion || learned >= MOST_RESULTS || history.known.runs() - runsAsked > MOST_UNASKED_RUNS;
-        if (due) {
-            ask(now);
-        }
+        Map<Integer, InstanceSet> questions = new TreeMap<>();
+        boolean answered = false;
         for (Received it : received) {
             if (it.part() instanceof Recap.Question question) {
-                answer(it.from(), question.missing());
+                questions.put(it.from(), question.missing());
             } else if (it.part() instanceof Recap.Answer answer) {
-                firstAnswered = answers.isEmpty() ? now : firstAnswered;
+                waitingSince = answers.isEmpty() ? now : waitingSince;
                 answers.put(it.from(), answer);
-            } else if (it.part() instanceof Recap.Result result
-                    && tells
-                    && result.value() != null
-                    && !history.known.contains(result.instance(), result.instance())) {
-                learned++;
-                host.learn(it.from(), result.instance(), result.value());
+                answering.remove(it.from());
+                answered = true;
+            } else if (it.part() instanceof Recap.Result result && tells && result.value() != null) {
+                answering.put(it.from(), now);
+                waitingSince = answers.containsKey(it.from()) ? waitingSince : now;
+                if (!history.known.contains(result.instance(), result.instance())) {
+                    learned++;
+                    host.learn(it.from(), result.instance(), result.value());
+                }
             }
         }
         received.clear();
+        questions.forEach(this::answer);
+        boolean due = now >= nextQuestion
+                || (learned >= MOST_RESULTS && answered)
+                || history.known.runs() - runsAsked > MOST_UNASKED_RUNS;
+        if (due) {
+            ask(now);
+        }
         if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
             settle();
         }
@@ -100,12 +112,14 @@ public final class CatchUp {
     private void ask(long now) {
         nextQuestion = now + SECOND;
         learned = 0;
-        runsAsked = history.known.coarsen(History.MOST_RUNS).runs();
+        runsAsked = history.coarsen();
         history.stalled = undecided(
                 it -> now - it.since > STALLED && history.machine.get().isDeserted(it.name.instance()));
         history.revision++;
+        // a question that overtakes an answer would queue the same results again
+        answering.values().removeIf(since -> now - since >= SECOND);
         for (Pid peer : peers) {
-            if (asks && host.recaps(peer.index())) {
+            if (asks && host.wire(peer.index()) >= Recap.SINCE && answering.putIfAbsent(peer.index(), now) == null) {
                 host.send(peer.index(), new Recap.Question(history.missing()));
             }
         }
@@ -144,26 +158,36 @@ public final class CatchUp {
     }
 
     private boolean awaitsAnswer(PidSet suspected, long now) {
-        return now - firstAnswered < ANSWER_PATIENCE
+        return now - waitingSince < ANSWER_PATIENCE
                 && peers.stream()
-                        .anyMatch(it ->
-                                !answers.containsKey(it.index()) && !suspected.contains(it) && host.recaps(it.index()));
+                        .filter(it -> !answers.containsKey(it.index()) && !suspected.contains(it))
+                        .anyMatch(it -> host.wire(it.index()) == 0 || host.wire(it.index()) >= Recap.SINCE);
     }
 
-    /** An instance that no peer holds is lost if one has forgotten it, or all are barred from it. */
+    /** The instances from which some peers are barred who, with the silent ones, are a majority. */
+    private InstanceSet barredAtMajority() {
+        InstanceSet[] atMoreThan = new InstanceSet[Math.max(1, answers.size() - (peers.size() - 2) / 2)];
+        Arrays.setAll(atMoreThan, count -> InstanceSet.exact());
+        for (Recap.Answer answer : answers.values()) {
+            for (int count = atMoreThan.length - 1; count >= 0; count--) {
+                atMoreThan[count].addAll(count == 0 ? answer.barred() : atMoreThan[count - 1].and(answer.barred()));
+            }
+        }
+        return atMoreThan[atMoreThan.length - 1];
+    }
+
+    /** An instance that no peer holds is lost if one has forgotten it, or a majority may have. */
     private void settle() {
         InstanceSet missing = history.missing();
         InstanceSet unheld = missing;
         InstanceSet unused = missing;
-        InstanceSet barred = answers.isEmpty() ? InstanceSet.exact() : missing;
         long floor = history.machine.get().usedUpTo();
         for (Recap.Answer answer : answers.values()) {
             unheld = unheld.without(answer.held());
             unused = unused.without(answer.held()).without(answer.forgotten());
-            barred = barred.and(answer.barred());
             floor = Math.min(floor, answer.floor());
         }
-        unused = unused.without(barred);
+        unused = unused.without(barredAtMajority());
         history.doubted = unheld.without(unused);
         if (answers.size() == peers.size()) {
             history.known.addAll(history.doubted);

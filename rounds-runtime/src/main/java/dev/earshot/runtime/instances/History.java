@@ -13,7 +13,7 @@ public final class History {
      * The machine keeps 4,096 gaps, and counts lower ones as used. These further ones wait until the peers have said
      * that nothing was decided there. They all fit in a frame.
      */
-    static final int MOST_RUNS = 12_288;
+    private static final int MOST_RUNS = 12_288;
 
     /** The instances that have started here, were learned, or are lost at all peers. */
     final InstanceSet known = InstanceSet.exact();
@@ -31,9 +31,17 @@ public final class History {
 
     long revision;
     final Supplier<MemberMachine<?>> machine;
+    private final int retained;
 
-    public History(Supplier<MemberMachine<?>> machine) {
+    public History(Supplier<MemberMachine<?>> machine, int retained) {
         this.machine = machine;
+        this.retained = retained;
+    }
+
+    /** Bounds the known runs, and returns their number. Those of retained results stay apart if a question fits. */
+    int coarsen() {
+        return known.coarsen(missing().runs() > MOST_RUNS ? MOST_RUNS : MOST_RUNS + retained)
+                .runs();
     }
 
     public void started(int group, long first, long last) {

@@ -6,7 +6,6 @@ import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Links;
-import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Wire;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -82,8 +81,8 @@ final class FrameOutbox {
         return false;
     }
 
-    boolean recaps(int peer) {
-        return links.isLinked(peer) && links.version(peer) >= Recap.SINCE;
+    int version(int peer) {
+        return links.isLinked(peer) ? links.version(peer) : 0;
     }
 
     private void send(int to) {

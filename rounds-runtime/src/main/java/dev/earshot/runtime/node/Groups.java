@@ -46,7 +46,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     /** Each group gets at least this share of a bound. */
     private static final int FEWEST = 64;
 
-    final History history = new History(() -> machine(0));
+    final History history;
     final CatchUp catchUp;
 
     private final int count;
@@ -102,6 +102,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
         this.orphans = new Orphans(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
         boolean tells = context.tells() && Regime.liars(blueprint.protocol, context.n()) == 0;
+        this.history = new History(() -> machine(0), share(count, settings.results()));
         this.catchUp = new CatchUp(peers, tells, history, undecided, this);
         if (settings.sharesInputs()) {
             catchUp.start();
@@ -290,8 +291,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     }
 
     @Override
-    public boolean recaps(int peer) {
-        return outbox.recaps(peer);
+    public int wire(int peer) {
+        return outbox.version(peer);
     }
 
     @Override

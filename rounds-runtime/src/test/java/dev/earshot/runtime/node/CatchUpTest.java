@@ -2,14 +2,23 @@ package dev.earshot.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.instances.CatchUp;
+import dev.earshot.runtime.instances.OpenInstances;
+import dev.earshot.runtime.instances.Orphans;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Stamp;
 import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.PidSet;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -93,6 +102,111 @@ class CatchUpTest {
         group.run(3000);
         assertThat(group.lostAt(2)).hasToString("none");
         assertThat(group.get(2).results()).hasSize(1);
+    }
+
+    private void leaveOnlyAtP1(int instances) {
+        group = sharing(1024, 64);
+        missAtP2(LongStream.rangeClosed(1, instances));
+        group.lost = mail -> parts(mail).anyMatch(Recap.class::isInstance);
+        group.loseJournal(0);
+        group.start(0, 2);
+        group.run(3000);
+        group.sent.clear();
+    }
+
+    private long resultsSent() {
+        return group.sent.stream()
+                .flatMap(CatchUpTest::parts)
+                .filter(Recap.Result.class::isInstance)
+                .count();
+    }
+
+    @Test
+    void a_peer_that_is_met_late_is_awaited() {
+        leaveOnlyAtP1(1);
+        group.lost = mail -> mail.from() + mail.to() == 3;
+        group.start(2);
+        group.run(2500);
+        assertThat(group.lostAt(2)).hasToString("none");
+
+        group.lost = mail -> false;
+        group.run(3000);
+        assertThat(group.get(2).results()).hasSize(1);
+    }
+
+    @Test
+    void a_slow_link_is_not_flooded_and_makes_no_gap() {
+        leaveOnlyAtP1(300);
+        Deque<Machines.Mail> link = new ArrayDeque<>();
+        group.lost = mail -> mail.from() == 1 && mail.to() == 2 && link.addAll(split(mail));
+        int gaps = 0;
+        for (int step = 0; step < 600; step++) {
+            group.run(50);
+            Optional.ofNullable(link.poll()).ifPresent(group::deliver);
+            gaps += group.lostAt(2).runs();
+        }
+
+        // a question is repeated if its reply has not begun within a second
+        assertThat(resultsSent()).isLessThan(2 * 300);
+        assertThat(group.get(2).results()).hasSize(300);
+        assertThat(gaps).isZero();
+    }
+
+    /** A frame for each part, as if they were large. */
+    private static List<Machines.Mail> split(Machines.Mail mail) {
+        Frame frame = Machines.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true);
+        if (frame.parts().size() < 2 || !(frame.parts().get(0) instanceof Stamp stamp)) {
+            return List.of(mail);
+        }
+        return parts(mail)
+                .skip(1)
+                .map(part -> {
+                    ByteWriter out = new ByteWriter();
+                    Wire.writeHeader(mail.from(), frame.token(), stamp, out);
+                    Machines.BLUEPRINT.wire().write(part, out);
+                    return new Machines.Mail(mail.from(), mail.to(), out.take());
+                })
+                .toList();
+    }
+
+    @Test
+    void questions_that_have_piled_up_get_one_answer() {
+        leaveOnlyAtP1(10);
+        group.run(30_000);
+        group.sent.stream().filter(mail -> mail.to() == 1).forEach(group::deliver);
+        group.run(1);
+
+        assertThat(resultsSent()).isEqualTo(10);
+    }
+
+    @Test
+    void unused_numbers_between_retained_results_are_not_lost() {
+        group = sharing(32_768, 1024);
+        decide(LongStream.rangeClosed(1, 13_000).map(i -> 3 * i));
+
+        assertThat(group.lostAt(2)).hasToString("none");
+    }
+
+    @Test
+    void of_five_members_the_barred_and_the_silent_may_have_decided_if_they_are_a_majority() {
+        assertThat(lostOfFive(1, 1)).hasToString("up to 1");
+        assertThat(lostOfFive(3, 1)).hasToString("up to 1");
+        assertThat(lostOfFive(1, 2)).hasToString("none");
+        assertThat(lostOfFive(2, 2)).hasToString("none");
+        assertThat(lostOfFive(0, 1)).hasToString("none");
+    }
+
+    private static InstanceSet lostOfFive(int barred, int unaware) {
+        Machines fresh = sharing(64, 8);
+        PidSet peers = PidSet.all(4);
+        var open = new OpenInstances<>(5, 8, new Orphans(peers, 0), group -> null, 0);
+        var catchUp = new CatchUp(peers, true, fresh.get(2).history().orElseThrow(), open, null);
+        for (int p = 0; p < barred + unaware; p++) {
+            InstanceSet none = InstanceSet.exact();
+            catchUp.receive(p, new Recap.Answer(none, none, InstanceSet.upTo(p < barred ? 1 : 0), 0));
+        }
+        catchUp.tick(peers, 0);
+        return fresh.lostAt(2);
     }
 
     @Test
