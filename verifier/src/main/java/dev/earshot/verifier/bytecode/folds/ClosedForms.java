@@ -50,7 +50,7 @@ public final class ClosedForms {
         this.survived = survived;
         this.domain = domain;
         this.forward = picks;
-        this.backward = picks.independent();
+        this.backward = picks.independent(List.of());
         this.all = new ArrayList<>(recurrences);
         Map<Recurrence, Term> constant = Recurrence.state(
                 all.stream().filter(each -> each.step().equals(each.current())).toList(), Recurrence::initial);
@@ -139,7 +139,8 @@ public final class ClosedForms {
             Map<Recurrence, Term> state = reachable(unknowns);
             Map<Var, Term> chosen = new HashMap<>();
             unknowns.forEach(each -> chosen.putAll(Subterms.binding(
-                    each.variables(), forward.independent().first(each, List.<Term>copyOf(each.variables())))));
+                    each.variables(),
+                    forward.independent(List.of()).first(each, List.<Term>copyOf(each.variables())))));
             state.forEach((each, value) -> somePoint.put(each, Rewriting.substitute(value, chosen)));
         }
         return before(Recurrence.in(somePoint, term));
@@ -314,7 +315,7 @@ public final class ClosedForms {
             return;
         }
         selection(closure(recurrence)).ifPresent(selection -> {
-            Picks picks = picks(selection);
+            Picks picks = picks(selection, recurrence.keys());
             List<Recurrence> group = List.copyOf(selection.alone().keySet());
             Map<Domain, List<Term>> winners = new HashMap<>();
             for (Recurrence each : group) {
@@ -332,11 +333,12 @@ public final class ClosedForms {
         });
     }
 
-    private Picks picks(Selection selection) {
+    /** If nothing is known of the winner, each key of a set, map or array may have another. */
+    private Picks picks(Selection selection, List<Var> keys) {
         return switch (selection.preference().tie()) {
             case FIRST -> forward;
             case LAST -> backward;
-            case UNKNOWN -> forward.independent();
+            case UNKNOWN -> forward.independent(keys);
         };
     }
 
@@ -357,7 +359,7 @@ public final class ClosedForms {
                         Domain ranked = selection.ranked(part);
                         return Terms.ite(
                                 ranked.exists(),
-                                picks(selection)
+                                picks(selection, recurrence.keys())
                                         .first(ranked, List.of(relative.total(part)))
                                         .get(0),
                                 recurrence.initial());

@@ -78,6 +78,14 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
         return !Collections.disjoint(term.free(), variables);
     }
 
+    /** The variables around it on which its elements or their order depend. */
+    List<Var> parameters() {
+        return Stream.concat(Stream.of(member), order.keys().stream().map(Ranking.Key::term))
+                .flatMap(term -> term.free().stream())
+                .filter(each -> !variables.contains(each))
+                .toList();
+    }
+
     public Restated renamed(List<Var> names) {
         return restated(names, Subterms.binding(variables, names));
     }

@@ -26,22 +26,32 @@ public final class Picks {
         boolean areAvailable();
 
         Term declare(Kind kind, Var sender, Term member, Term key, Term rank);
+
+        /** Operators whose free choices may also differ with these variables. */
+        Operators within(List<Var> variables);
     }
 
     private final Operators operators;
     private final Map<List<Object>, Term> chosen = new HashMap<>();
+    private final Map<Domain, Picks> byDomain = new HashMap<>();
 
     public Picks(Operators operators) {
         this.operators = operators;
     }
 
-    /** For a traversal in another order. */
-    Picks independent() {
-        return new Picks(operators);
+    /** For a traversal in another order, which may differ with these variables. */
+    Picks independent(List<Var> variables) {
+        return new Picks(operators.within(variables));
     }
 
     /** The values of the terms at the first element; arbitrary if there is none. */
     public List<Term> first(Domain domain, List<Term> wanted) {
+        // different domains may reduce to the same one, and an unknown order need not treat them alike
+        return byDomain.computeIfAbsent(domain, it -> independent(it.parameters()))
+                .pick(domain, wanted);
+    }
+
+    private List<Term> pick(Domain domain, List<Term> wanted) {
         Domain.Restated reduced = domain.reduced();
         Domain rest = reduced.domain();
         List<Term> values = wanted.stream()
@@ -121,8 +131,7 @@ public final class Picks {
         Term value = variable.sort() == Sort.PID || tie == Tie.UNKNOWN
                 ? choice(Kind.ANY, variable, others.exists(), Literal.TRUE, tie)
                 : extreme(domain, new Ranking.Key(variable, tie == Tie.LAST));
-        return first(
-                others.map(term -> Rewriting.substitute(term, variable, value)), replaced(values, variable, value));
+        return pick(others.map(term -> Rewriting.substitute(term, variable, value)), replaced(values, variable, value));
     }
 
     private static Domain withoutFirst(Domain domain) {
@@ -131,7 +140,7 @@ public final class Picks {
     }
 
     private List<Term> anyOf(List<Domain> parts, List<Term> values) {
-        List<Term> here = first(parts.get(0), values);
+        List<Term> here = pick(parts.get(0), values);
         if (parts.size() == 1) {
             return here;
         }

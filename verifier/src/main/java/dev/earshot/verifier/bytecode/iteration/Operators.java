@@ -30,13 +30,20 @@ import java.util.stream.Stream;
 /** Declares mailbox operators. */
 public final class Operators implements Picks.Operators {
     private final Call call;
+    private final List<Var> around;
 
-    private Operators(Call call) {
+    private Operators(Call call, List<Var> around) {
         this.call = call;
+        this.around = around;
     }
 
     static Picks picks(Call call) {
-        return new Picks(new Operators(call));
+        return new Picks(new Operators(call, call.path().elements()));
+    }
+
+    @Override
+    public Operators within(List<Var> variables) {
+        return new Operators(call, Sequences.concat(around, variables));
     }
 
     @Override
@@ -52,14 +59,7 @@ public final class Operators implements Picks.Operators {
         }
         boolean isDetermined = !chooses(kind) || !rank.equals(Tie.UNKNOWN.rank());
         int known = call.target().operators.size();
-        Term result = declared(
-                kind,
-                variable,
-                member,
-                key,
-                rank,
-                isDetermined,
-                isDetermined ? List.of() : call.path().elements());
+        Term result = declared(kind, variable, member, key, rank, isDetermined);
         call.target().operators.stream()
                 .skip(known)
                 .forEach(each -> call.target().tentative.add(each.function()));
@@ -74,19 +74,18 @@ public final class Operators implements Picks.Operators {
 
     /** The operator of a method of the mailbox. One that the mailbox determines is shared; a choice is made anew. */
     public static Term ofMailbox(Call call, Kind kind, Term member, Term key, Term rank, Var sender) {
-        return new Operators(call).declared(kind, sender, member, key, rank, !chooses(kind), List.of());
+        return new Operators(call, List.of()).declared(kind, sender, member, key, rank, !chooses(kind));
     }
 
     private static boolean chooses(Kind kind) {
         return kind == Kind.ANY || kind == Kind.ARG_MAX;
     }
 
-    private Term declared(
-            Kind kind, Var variable, Term member, Term key, Term rank, boolean isDetermined, List<Var> more) {
+    private Term declared(Kind kind, Var variable, Term member, Term key, Term rank, boolean isDetermined) {
         Target target = call.target();
         Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
         Stream.of(member, key, rank).forEach(term -> free.addAll(term.free()));
-        free.addAll(more);
+        free.addAll(isDetermined ? List.of() : around);
         free.remove(variable);
         List<Var> receivers = List.copyOf(free);
         for (MailboxOperator known : target.operators) {
