@@ -135,7 +135,7 @@ final class Fields {
             if (machine.target.kind == Target.Kind.CLAIM) {
                 // the constructor's own obligations assume the constraints, so a constraint cannot rely on them
                 for (Definedness each : machine.model.inRange(process, field)) {
-                    machine.target.requireInRange(each.closed(), each.what(), step.path(), step.site());
+                    machine.target.require(each.kind(), each.closed(), each.what(), step.path(), step.site(), false);
                 }
             }
             return machine.model.read(process, field, step.frame().heap);
@@ -227,7 +227,7 @@ final class Fields {
             case OUTPUT -> "output() writes field %s; only update changes the state";
             case CLAIM -> "a claim writes field %s; claims look at the state and change nothing";
             default ->
-                step.path().isInLambda()
+                step.path().lambdas() > 0
                         ? "a lambda that is applied to several elements writes field %s; compute a value first, then write"
                         : null;
         };

@@ -16,6 +16,7 @@ import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -176,11 +177,9 @@ public final class Ranges {
         }
         IntegerRange shown = type == long.class ? HALF_LONG : range;
         Term stays = Terms.and(Terms.le(literal(shown.low()), result), Terms.le(result, literal(shown.high())));
-        machine.target.requireInRange(
-                Terms.implies(Terms.and(List.copyOf(given)), stays),
-                text(result) + " stays within " + type,
-                path,
-                site);
+        Term holds = Terms.implies(Terms.and(List.copyOf(given)), stays);
+        String what = text(result) + " stays within " + type;
+        machine.target.require(Definedness.Kind.IN_RANGE, holds, what, path, site, false);
     }
 
     /**

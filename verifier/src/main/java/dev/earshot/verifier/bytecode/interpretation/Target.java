@@ -124,11 +124,6 @@ public final class Target {
                 .toList());
     }
 
-    /** An obligation: where the instruction is executed, an integer stays within its type. */
-    void requireInRange(Term holds, String what, Path path, Site at) {
-        require(Definedness.Kind.IN_RANGE, holds, what, path, at, false);
-    }
-
     void require(Definedness.Kind of, Term holds, String what, Path path, Site at, boolean exact) {
         Term open = path.imply(holds);
         Term unasserted = Rewriting.substitute(open, ASSERTIONS_OFF, Literal.TRUE);

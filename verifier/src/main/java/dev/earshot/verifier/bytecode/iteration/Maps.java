@@ -252,10 +252,6 @@ final class Maps {
         return Keys.over(keyed, Keys.pattern(keyed.key(), Keys.NOTHING));
     }
 
-    private static Run run(Datum.Keyed keyed, String part) {
-        return run(keyed, part, Entries.FIXED);
-    }
-
     private static Run run(Datum.Keyed keyed, String part, Datum mark) {
         Ranking order = Ranking.UNKNOWN;
         if (keyed.origin().isSorted() && keyed.key() instanceof Datum.Atom key) {
@@ -274,7 +270,7 @@ final class Maps {
                 ? map.value()
                 : element(
                         Views.without(call, call.argument(0)),
-                        run(map, "keySet").domain(),
+                        Domain.unordered(map.variables(), map.has()),
                         inner -> inner.applied(
                                 BiFunction.class,
                                 function,
@@ -290,7 +286,7 @@ final class Maps {
 
     static Val removeIf(Call call, View view) {
         Datum.Keyed keyed = apart(Store.keyed(call, view.map));
-        Run run = run(keyed, view.part);
+        Run run = run(keyed, view.part, Entries.FIXED);
         Val test = call.nonNull(1);
         Term goes = keyed.extent().equals(Literal.FALSE)
                 ? Literal.FALSE
@@ -320,7 +316,7 @@ final class Maps {
         Datum.Keyed b = Keys.over(other, pattern);
         Equality.requireBuiltIn(call, a.value(), "leave that equals out");
         Equality.requireBuiltIn(call, b.value(), "leave that equals out");
-        Domain keys = run(a, "keySet").domain();
+        Domain keys = Domain.unordered(a.variables(), a.has());
         Term same = Sequences.purely(
                 call,
                 keys.where(b.has()),

@@ -21,19 +21,19 @@ final class ComparatorMeanings {
     static void tell(Meaning.Table table) {
         Class<?> comparator = Comparator.class;
         ComparatorKey natural = new ComparatorKey.Natural();
-        table.add(comparator, "naturalOrder()", call -> order(natural));
-        table.add(comparator, "reverseOrder()", call -> order(new ComparatorKey.Reversed(natural)));
-        table.add(Collections.class, "reverseOrder()", call -> order(new ComparatorKey.Reversed(natural)));
+        table.add(comparator, "naturalOrder()", call -> new Val.Order(natural));
+        table.add(comparator, "reverseOrder()", call -> new Val.Order(new ComparatorKey.Reversed(natural)));
+        table.add(Collections.class, "reverseOrder()", call -> new Val.Order(new ComparatorKey.Reversed(natural)));
         Map.<String, Class<?>>of("", Function.class, "Int", ToIntFunction.class, "Long", ToLongFunction.class)
                 .forEach((kind, function) -> {
                     String rest = kind + "(" + function.getSimpleName() + ")";
-                    table.add(comparator, "comparing" + rest, call -> order(by(call, function, 0)));
+                    table.add(comparator, "comparing" + rest, call -> new Val.Order(by(call, function, 0)));
                     table.add(comparator, "thenComparing" + rest, call -> then(call, by(call, function, 1)));
                 });
-        table.add(comparator, "comparing(Function, Comparator)", call -> order(by(call, Function.class, 0)));
+        table.add(comparator, "comparing(Function, Comparator)", call -> new Val.Order(by(call, Function.class, 0)));
         table.add(comparator, "thenComparing(Function, Comparator)", call -> then(call, by(call, Function.class, 1)));
         table.add(comparator, "thenComparing(Comparator)", call -> then(call, ordering(call, 1)));
-        table.add(comparator, "reversed()", call -> order(new ComparatorKey.Reversed(ordering(call, 0))));
+        table.add(comparator, "reversed()", call -> new Val.Order(new ComparatorKey.Reversed(ordering(call, 0))));
         table.add(
                 comparator,
                 "compare(Object, Object)",
@@ -47,11 +47,7 @@ final class ComparatorMeanings {
     }
 
     private static Val then(Call call, ComparatorKey second) {
-        return order(new ComparatorKey.Then(ordering(call, 0), second));
-    }
-
-    private static Val order(ComparatorKey ordering) {
-        return new Val.Order(ordering);
+        return new Val.Order(new ComparatorKey.Then(ordering(call, 0), second));
     }
 
     private static ComparatorKey ordering(Call call, int index) {

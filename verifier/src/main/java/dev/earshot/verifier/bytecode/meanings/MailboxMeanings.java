@@ -197,7 +197,7 @@ final class MailboxMeanings {
                     Terms.exists(q, Terms.and(from(call, q), condition)),
                     "some message satisfies the condition where any(…) is called");
         }
-        return message(call, operator(call, Kind.ANY, condition, q));
+        return message(call, Operators.ofMailbox(call, Kind.ANY, from(call, q), condition, Terms.integer(1), q));
     }
 
     private static Val largest(Call call, Class<?> functional) {
@@ -207,7 +207,8 @@ final class MailboxMeanings {
         if (key instanceof Val.Poison) {
             return key;
         }
-        return message(call, operator(call, Kind.ARG_MAX, call.term(key, Sort.INT), q));
+        Term number = call.term(key, Sort.INT);
+        return message(call, Operators.ofMailbox(call, Kind.ARG_MAX, from(call, q), number, Terms.integer(1), q));
     }
 
     /** Of the messages with the largest key, one with the largest second key. */
@@ -290,11 +291,6 @@ final class MailboxMeanings {
                 + "; only numbers, enums and values have an order here: " + instead);
     }
 
-    /** The result of an operator on all messages. */
-    private static Term operator(Call call, Kind kind, Term key, Var q) {
-        return Operators.ofMailbox(call, kind, from(call, q), key, Terms.integer(1), q);
-    }
-
     private static Val send(Call call, Term addressed, Val message) {
         call.require(message.isSet(), "the message is not null where " + call.name() + "(…) is called");
         return sent(call, addressed, call.datum(message.target()));
@@ -313,7 +309,7 @@ final class MailboxMeanings {
     }
 
     private static Val sent(Call call, Term addressed, Datum message) {
-        if (call.path().isInLambda()) {
+        if (call.path().lambdas() > 0) {
             throw call.refusal("a send in a lambda that goes through several elements; use sendEach(q -> …)");
         }
         Map<Object, Val> heap = call.heap();
