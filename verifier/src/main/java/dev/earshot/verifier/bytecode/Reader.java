@@ -64,7 +64,7 @@ public final class Reader {
 
     /** Reads the algorithm and its claims. */
     public Reading read(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, false, () -> {}, rule -> {}));
+        return DeepStack.call(() -> reading(protocol, false, machine -> {}, rule -> {}));
     }
 
     /**
@@ -74,11 +74,15 @@ public final class Reader {
      */
     @Internal
     public Reading readWithRules(Protocol<?> protocol, Consumer<ClosingRule> rules) {
-        return DeepStack.call(() -> reading(protocol, false, () -> {}, rules));
+        return DeepStack.call(() -> reading(protocol, false, machine -> {}, rules));
     }
 
     Reading read(Protocol<?> protocol, Runnable checkpoint) {
-        return DeepStack.call(() -> reading(protocol, false, checkpoint, rule -> {}));
+        Consumer<Machine> forExplorer = machine -> {
+            machine.checkpoint = checkpoint;
+            machine.doubtsFailures = true;
+        };
+        return DeepStack.call(() -> reading(protocol, false, forExplorer, rule -> {}));
     }
 
     /**
@@ -86,7 +90,7 @@ public final class Reader {
      * each process.
      */
     public Reading readLate(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, true, () -> {}, rule -> {}));
+        return DeepStack.call(() -> reading(protocol, true, machine -> {}, rule -> {}));
     }
 
     /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
@@ -102,7 +106,7 @@ public final class Reader {
     }
 
     private <P extends RoundProcess<?, ?>> Reading reading(
-            Protocol<P> protocol, boolean isLate, Runnable checkpoint, Consumer<ClosingRule> rules) {
+            Protocol<P> protocol, boolean isLate, Consumer<Machine> setUp, Consumer<ClosingRule> rules) {
         Refusals refusals = new Refusals(new SourceLines(roots));
         Optional<RoundSystem> read = Optional.empty();
         List<String> notes = List.of();
@@ -112,7 +116,7 @@ public final class Reader {
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Machine machine = new Machine(new Model(protocol, host.process(), isLate), refusals, Meanings::of);
             machine.model.refusedFields().forEach(problem -> refuse(protocol, problem, refusals));
-            machine.checkpoint = checkpoint;
+            setUp.accept(machine);
             ProtocolReader<P> reader = new ProtocolReader<>(protocol, host, machine);
             read = Optional.of(reader.read());
             closing = reader.closingRules();

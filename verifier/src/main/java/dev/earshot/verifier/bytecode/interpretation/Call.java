@@ -110,6 +110,9 @@ public record Call(
 
     /** An obligation; what follows it is only executed where it holds. */
     public void require(Term holds, String what) {
+        if (machine.doubtsFailures && holds == Literal.FALSE) {
+            noteModelled(holds, what);
+        }
         machine.target.require(holds, what, path, site, true);
         if (holds == Literal.FALSE) {
             throw new Machine.NeverReturns();

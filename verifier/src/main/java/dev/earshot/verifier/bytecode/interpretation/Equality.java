@@ -147,10 +147,15 @@ public final class Equality {
                 Terms.and(onlyFirst, equalsNull));
     }
 
-    /** The test, run where the guard holds; false if it never returns there. */
+    /** The test where the guard holds. The JDK skips it for identical objects, and once another component differs. */
     private static Term where(Call call, Term guard, Function<Call, Term> test) {
-        Val result = guard == Literal.FALSE ? null : call.guarded(guard, inner -> Val.bool(test.apply(inner)));
-        return result == null ? Literal.FALSE : call.term(result, Sort.BOOL);
+        Call inner = call.apart().on(call.path().when(guard).skippable());
+        try {
+            return guard == Literal.FALSE ? guard : test.apply(inner);
+        } catch (Machine.NeverReturns always) {
+            call.noteModelled(Terms.not(guard), "equals does not fail");
+            return Literal.FALSE;
+        }
     }
 
     private static void requireReflexive(Call call, Val value) {

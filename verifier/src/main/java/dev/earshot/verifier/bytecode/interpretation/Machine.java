@@ -39,6 +39,8 @@ public final class Machine {
     public Target target;
     /** Runs before each call that is read, and may throw to end the reading. */
     public Runnable checkpoint = () -> {};
+    /** Whether code is taken to go on, unread, after a call that always fails. Only a proof can afford to be wrong there. */
+    public boolean doubtsFailures;
     /** Reads loops and streams. */
     public Loop.Iteration iteration;
 

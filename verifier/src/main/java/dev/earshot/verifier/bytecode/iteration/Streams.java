@@ -119,6 +119,7 @@ final class Streams {
     /** A method of {@code Collectors}. */
     static Val collector(Call call) {
         List<Val> arguments = new ArrayList<>(call.arguments());
+        arguments.forEach(each -> call.requireModelled(each.isSet(), "a collector is given no null"));
         if (call.name().equals("groupingBy") && arguments.size() == 3) {
             Val factory = call.nonNull(1);
             arguments.set(1, new Val.Opaque(Supplier.class, (Meaning) inner -> newMap(inner, factory)));
@@ -206,7 +207,7 @@ final class Streams {
         int refused = call.refusals().mark();
         List<Val.Cell> written = Views.written(call);
         int earlier = written.size();
-        Val result = terminal(call.name(), iterable());
+        Val result = terminal(call.name().replace("forEachOrdered", "forEach"), iterable());
         if (call.refusals().mark() == refused) {
             Map<Object, Val> untouched = new LinkedHashMap<>(call.heap());
             written.subList(earlier, written.size()).forEach(untouched::remove);

@@ -59,11 +59,16 @@ public final class CollectorsModel {
     }
 
     static <T> Function<Stream<T>, Optional<T>> minBy(Comparator<T> order) {
-        return stream -> stream.min(order);
+        return reducing(BinaryOperator.minBy(order));
     }
 
     static <T> Function<Stream<T>, Optional<T>> maxBy(Comparator<T> order) {
-        return stream -> stream.max(order);
+        return reducing(BinaryOperator.maxBy(order));
+    }
+
+    /** Unlike {@code Stream.reduce}, it does not throw if the result is null. */
+    private static <T> Function<Stream<T>, Optional<T>> reducing(BinaryOperator<T> operator) {
+        return stream -> StreamModel.reduced(stream.toList(), operator, true);
     }
 
     static <T, U, R> Function<Stream<T>, R> mapping(Function<T, U> function, Function<Stream<U>, R> downstream) {
@@ -93,11 +98,12 @@ public final class CollectorsModel {
         return stream -> {
             Map<K, R> groups = factory.get();
             List<T> all = stream.toList();
+            Function<K, R> of = key -> downstream.apply(all.stream().filter(it -> key.equals(classifier.apply(it))));
             all.stream()
                     .map(classifier)
                     .map(Objects::requireNonNull)
-                    .map(key -> Map.entry(
-                            key, downstream.apply(all.stream().filter(each -> key.equals(classifier.apply(each))))))
+                    // the JDK stores a null; it is unmodelled in a list, and would be a failure in an entry
+                    .map(key -> Map.entry(key, List.of(of.apply(key)).get(0)))
                     .forEach(group -> groups.put(group.getKey(), group.getValue()));
             return groups;
         };

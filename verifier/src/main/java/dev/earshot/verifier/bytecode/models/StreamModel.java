@@ -23,10 +23,6 @@ public final class StreamModel {
         }
     }
 
-    static <T> void forEachOrdered(Iterable<T> stream, Consumer<T> action) {
-        forEach(stream, action);
-    }
-
     static <T> boolean anyMatch(Iterable<T> stream, Predicate<T> test) {
         for (T element : stream) {
             if (test.test(element)) {
@@ -63,22 +59,24 @@ public final class StreamModel {
     }
 
     static <T> Optional<T> reduce(Iterable<T> stream, BinaryOperator<T> operator) {
+        return reduced(stream, operator, false);
+    }
+
+    static <T> Optional<T> reduced(Iterable<T> stream, BinaryOperator<T> operator, boolean allowsNull) {
         boolean found = false;
         T result = null;
         for (T element : stream) {
             result = found ? operator.apply(result, element) : element;
             found = true;
         }
-        return found ? Optional.of(Objects.requireNonNull(result)) : Optional.empty();
+        return found ? Optional.ofNullable(allowsNull ? result : Objects.requireNonNull(result)) : Optional.empty();
     }
 
     static <T> Optional<T> min(Iterable<T> stream, Comparator<T> order) {
-        Objects.requireNonNull(order);
         return reduce(stream, (a, b) -> order.compare(a, b) <= 0 ? a : b);
     }
 
     static <T> Optional<T> max(Iterable<T> stream, Comparator<T> order) {
-        Objects.requireNonNull(order);
         return reduce(stream, (a, b) -> order.compare(a, b) >= 0 ? a : b);
     }
 

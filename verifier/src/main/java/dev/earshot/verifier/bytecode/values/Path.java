@@ -42,6 +42,11 @@ public final class Path {
         return holds == Literal.TRUE ? this : new Path(this, holds, null, true, false);
     }
 
+    /** In code that a library may skip. */
+    public Path skippable() {
+        return new Path(this, Literal.TRUE, null, false, false);
+    }
+
     /** In a lambda that is applied to each element for which the condition holds. */
     public Path each(Var variable, Term holds, boolean all) {
         return new Path(this, holds, variable, all, true);
@@ -55,11 +60,6 @@ public final class Path {
     /** Whether an operation here throws whenever it is undefined. */
     public boolean isExact() {
         return exhaustive && (outer == null || outer.isExact());
-    }
-
-    /** Whether this is inside a lambda that goes through several elements. */
-    public boolean isInLambda() {
-        return element != null && lambda || outer != null && outer.isInLambda();
     }
 
     /** Whether this is inside a lambda or loop that goes through several elements. */
@@ -89,7 +89,7 @@ public final class Path {
     /** The conditions that lead here from the other path; false unless only conditions do. */
     public Term since(Path start) {
         Path end = this;
-        while (end != start && end.element == null && end.outer != null) {
+        while (end != start && end.element == null && end.exhaustive && end.outer != null) {
             end = end.outer;
         }
         return end == start ? Terms.and(conditions(end)) : Literal.FALSE;

@@ -52,7 +52,7 @@ class AbsentValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Threshold", "NullArray", "NullOption", "NullFlags", "AlteredEmpty"})
+    @ValueSource(strings = {"Threshold", "NullArray", "NullOption", "NullFlags", "AlteredEmpty", "LargestNull"})
     void correct_code_is_proved(String name) throws ClassNotFoundException {
         assertThat(verdicts(name)).isNotEmpty().allMatch(Verdict.Proved.class::isInstance);
     }
@@ -63,7 +63,17 @@ class AbsentValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"NullInKey", "EmptyKey", "HiddenEmptyKey", "NoSuchPid", "NullInClaim"})
+    @ValueSource(
+            strings = {
+                "NullInKey",
+                "EmptyKey",
+                "HiddenEmptyKey",
+                "NoSuchPid",
+                "NullInClaim",
+                "UnusedCollector",
+                "NullGroup",
+                "SkippedEquals"
+            })
     void a_value_that_the_logic_lacks_leaves_the_claim_open(String name) throws ClassNotFoundException {
         assertThat(verdicts(name))
                 .anyMatch(Verdict.Unknown.class::isInstance)
@@ -72,7 +82,16 @@ class AbsentValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Counted, CLOCKS", "SkippedFailure, ANYTHING", "SkippedNullTest, ANYTHING"})
+    @CsvSource({
+        "Counted, CLOCKS",
+        "SkippedFailure, ANYTHING",
+        "SkippedNullTest, ANYTHING",
+        "LeastNull, CLOCKS",
+        "UnusedCollector, ANYTHING",
+        "NullGroup, ANYTHING",
+        "SkippedEquals, ANYTHING",
+        "CertainFailure, ANYTHING"
+    })
     void a_failure_that_the_code_skips_hides_no_use_of_the_phase(String name, Phases.Kind use)
             throws ClassNotFoundException {
         assertThat(Phases.of(compiled.protocol(name), 2, Set.of("good"), () -> {})
