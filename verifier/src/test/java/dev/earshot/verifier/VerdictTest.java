@@ -360,7 +360,7 @@ class VerdictTest {
         List<String> notes = verified(Cautious.class).notes();
 
         assertThat(notes)
-                .hasSize(5)
+                .hasSize(6)
                 .element(1, as(InstanceOfAssertFactories.STRING))
                 .isEqualTo(
                         "5 of 6 branches of send and update can be taken from a state that satisfies the invariants");

@@ -183,7 +183,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                 .count();
         return count == 0
                 ? List.of()
-                : List.of("the bounded check gave up in some small group for " + count + " of " + decided.size()
+                : List.of("the bounded check gave up, or skipped large integers, for " + count + " of " + decided.size()
                         + " obligations, whose proofs stand without it");
     }
 

@@ -163,7 +163,7 @@ class BudgetsTest {
     void a_bounded_check_that_gives_up_is_told_also_from_the_cache() {
         Verifier verifier =
                 new Verifier(ToyBudget.options(20), Progress.none(), Reader.create(), ProofStore.inMemory());
-        String gap = "the bounded check gave up in some small group";
+        String gap = "the bounded check gave up";
 
         assertThat(verifier.verify(worker(Work.IDLE)).notes()).noneMatch(note -> note.startsWith(gap));
         assertThat(verifier.verify(worker(Work.COUNT_PAIRS)).notes()).anyMatch(note -> note.startsWith(gap));
