@@ -3,7 +3,7 @@
 # Called by benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; EARSHOT names the launcher to measure, ./earshot by default.
 set -euo pipefail
 export LC_ALL=C
-rows='LastVoting OneThirdRule unchanged property invariant watch-property watch-invariant catalogue sequences simulate collections explore'
+rows='LastVoting OneThirdRule Paxos unchanged property invariant watch-property watch-invariant catalogue sequences simulate collections explore'
 [ $# -ge 1 ] || { echo "usage: benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; the rows are $rows" >&2; exit 3; }
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 this=${EARSHOT:-$root/earshot}
@@ -97,9 +97,9 @@ row() {
       pair 'LastVoting, cold: the whole report, wall s' "$wall" "$other_wall"
       pair 'LastVoting, cold: the whole report, CPU s' "$cpu" "$other_cpu"
       ;;
-    OneThirdRule)
-      both verify OneThirdRule --no-cache
-      pair 'OneThirdRule, cold: the whole report, CPU s' "$cpu" "$other_cpu"
+    OneThirdRule | Paxos)
+      both verify "$1" --no-cache
+      pair "$1, cold: the whole report, CPU s" "$cpu" "$other_cpu"
       ;;
     unchanged)
       [ "$2" -gt 1 ] || { edited property 1 && timed "$this" verify "${copy[@]}"; }
