@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -74,10 +75,17 @@ class MissedDecisionsTest {
     @Test
     void a_gap_begins_at_the_lowest_instance_that_restarted_peers_have_forgotten() {
         miss(LongStream.rangeClosed(2, 200));
+        // instances are decided in any order, so the peers may retain the lowest
+        var lacking = new ConcurrentSkipListSet<Long>();
+        LongStream.rangeClosed(2, 200).forEach(lacking::add);
+        var read = MemberBehavior.decisionsFrom(members.get(2), 2)
+                .take(199)
+                .runForeach(it -> lacking.remove(it.instance()), kit.system())
+                .toCompletableFuture();
 
-        assertThatThrownBy(read(2, 199)::join).cause().isInstanceOfSatisfying(DecisionGapException.class, gap -> {
-            assertThat(gap.first()).isEqualTo(2);
-            assertThat(gap.last()).isBetween(2L, 200L);
+        assertThatThrownBy(read::join).cause().isInstanceOfSatisfying(DecisionGapException.class, gap -> {
+            assertThat(gap.first()).isEqualTo(lacking.first());
+            assertThat(gap.last()).isBetween(gap.first(), 200L);
         });
     }
 
