@@ -181,6 +181,10 @@ final class Job<P extends RoundProcess<?, ?>> {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
         leftOut(reading.system().orElseThrow().model(), system).ifPresent(notes::add);
+        boolean proves = verdicts.claims().stream().anyMatch(it -> it.verdict() instanceof Verdict.Proved);
+        List<String> unscaled = proves && !scheduler.isCancelled()
+                ? new Miniatures(setup, results, scheduler).validate(protocol, code)
+                : List.of();
         setup.second().ifPresent(any -> proofs.putAll(certificates(verdicts)));
         Optional<SecondOpinion> opinion = setup.second()
                 .filter(any -> !isPart)
@@ -208,6 +212,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                         .and(RoutineInvariants.notes(system))
                         .andSelfChecks(compared.notes())
                         .andSelfChecks(beyondSmallGroups(compared.validation()))
+                        .andSelfChecks(unscaled)
                         .and(verdicts.notes())
                         .and(notes)
                         .view(),

@@ -1,2 +1,2 @@
-/** The conditions in an algorithm's class files, each weakened in a copy of them. */
+/** Copies of an algorithm's class files in which a guard is weaker, or the constants are smaller. */
 package dev.earshot.verifier.bytecode.guards;

@@ -1,0 +1,153 @@
+package dev.earshot.verifier.bytecode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.guards.Miniature;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Code that no small case reaches is validated in a copy with small constants. */
+class MiniaturesTest {
+    abstract static class Guarded extends RoundProcess<Integer, Integer> {
+        int x;
+        boolean bad;
+
+        abstract boolean isReached();
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return Optional.empty();
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Step());
+        }
+
+        final class Step extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (isReached()) {
+                    bad = Math.max(x, 0) > 0;
+                }
+            }
+        }
+
+        static final class Claims implements Specification<Guarded> {
+            @Override
+            public void specify(Spec<Guarded> spec) {
+                spec.invariant("only large groups", g -> g.forAll(p -> !p.bad || g.n() > 5));
+            }
+        }
+    }
+
+    static final class Large extends Guarded {
+        @Override
+        boolean isReached() {
+            return n() > 400;
+        }
+    }
+
+    static final class Between extends Guarded {
+        @Override
+        boolean isReached() {
+            return n() > 400 && n() < 5_000_000_000L;
+        }
+    }
+
+    static final class Small extends Guarded {
+        static final int LIMIT = limit();
+
+        static int limit() {
+            return 1000;
+        }
+
+        @Override
+        boolean isReached() {
+            return n() > 5 && x != Integer.MAX_VALUE && limit() == LIMIT;
+        }
+    }
+
+    static final class Supplied extends Guarded {
+        Supplied(boolean bad) {
+            this.bad = bad;
+        }
+
+        @Override
+        boolean isReached() {
+            return n() > 400;
+        }
+    }
+
+    private static Report verified(Protocol<?> protocol) {
+        return new Verifier(ToyBudget.limited(Options.usual()), Progress.none(), Reader.create()).verify(protocol);
+    }
+
+    @Test
+    void small_constants_the_ends_of_types_and_the_code_of_initialisers_stay() {
+        assertThat(Miniature.of(Protocol.of(Small::new))).isEmpty();
+        assertThat(Miniature.of(Protocol.of(Between::new)))
+                .map(Miniature::toString)
+                .containsExactly(
+                        "a copy of the code with 2 for 400, 2 for 5000000000",
+                        "a copy of the code with 2 for 400, 4 for 5000000000");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_claim_is_proved_although_it_is_false_of_the_copy() {
+        Report report = verified(Protocol.of(Large::new));
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.notes()).noneMatch(note -> note.contains("a copy of the code"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_copy_that_cannot_be_made_is_told() {
+        Report report = verified(Protocol.of(() -> new Supplied(false)));
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.notes()).anyMatch(note -> note.endsWith("2 for 400 cannot be made or read"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_misreading_behind_a_large_constant_is_caught() throws NoSuchMethodException {
+        Method max = Math.class.getMethod("max", int.class, int.class);
+        Method min = Math.class.getMethod("min", int.class, int.class);
+
+        Map.of(Large.class, "2 for 400, what", Between.class, "4 for 5000000000, what")
+                .forEach((type, copy) -> assertThatThrownBy(() -> ReaderMutants.with(
+                                max,
+                                right -> ReaderMutants.meanings().get(min),
+                                () -> verified(Protocol.of(type, Map.of()))))
+                        .hasMessageContaining(copy)
+                        .hasMessageContaining("differs from what the code does"));
+    }
+}
