@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Untouched first drafts, which a model wrote with the README and the tutorial at hand. */
 @Tag("heavy")
@@ -55,6 +57,18 @@ class DraftsTest {
         }
 
         assertThat(unread).containsExactly("MidpointDraft", "RaftElectionDraft");
+    }
+
+    /** The search must find locks and counts for these, and give up false lemmas on the way. */
+    @ParameterizedTest
+    @ValueSource(strings = {"CatchUpPaxos", "AnnouncingOneThird", "SmallWritePaxos", "IteratedBosco"})
+    void drafts_of_published_algorithms_are_proved_without_an_invariant(String name) throws IOException {
+        String source = Files.readString(Repository.root().resolve("cli/src/test/drafts/published/" + name + ".java"));
+        Path classes = folder.relativize(Javac.compiled(folder, "published." + name, source));
+
+        Ran verified = ask("verify published." + name + " --no-cache --classpath " + classes);
+
+        assertThat(verified.exit()).as(verified.out()).isZero();
     }
 
     private Ran ask(String command) {
