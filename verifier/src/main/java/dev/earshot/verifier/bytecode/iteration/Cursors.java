@@ -1,7 +1,6 @@
 package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.interpretation.Call;
-import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -26,6 +25,9 @@ final class Cursors {
         }
     }
 
+    /** The element that a loop is at. Its source must be unchanged until {@code next()} takes it. */
+    private record Current(Val element, Val source) {}
+
     private Cursors() {}
 
     static Val open(Call call, Class<?> type, Val source) {
@@ -37,17 +39,15 @@ final class Cursors {
     private static void hold(Call call, Val cursor, Val source) {
         Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
         heap.keySet().removeIf(Val.Opaque.class::isInstance);
-        call.heap()
-                .put(
-                        cursor,
-                        new Val.Opaque(
-                                Iterator.class, new Unused(source, call.path().elements(), heap)));
+        Unused unused = new Unused(source, call.path().elements(), heap);
+        call.heap().put(cursor, new Val.Opaque(Iterator.class, unused));
     }
 
-    /** The state of an iterator within an iteration. */
-    static Val at(Val element, Path path) {
-        return new Val.Opaque(
-                Iterator.class, new Unused(new Val.Opaque(Iterator.class, element), path.elements(), Map.of()));
+    /** The heap of the call, with the iterator at the start of an iteration. */
+    static Map<Object, Val> at(Call call, Val iterator, Val source, Val element) {
+        Call own = call.apart();
+        hold(own, iterator, new Val.Opaque(Iterator.class, new Current(element, source)));
+        return own.heap();
     }
 
     static Val take(Call call, Val cursor) {
@@ -60,7 +60,8 @@ final class Cursors {
         if (call.heap().get(cursor) instanceof Val.Opaque held
                 && held.content() instanceof Unused unused
                 && unused.within.equals(call.path().elements())) {
-            Sources.requireUnaffected(call.in(unused.heap), unused.source, call.heap());
+            Val watched = current(unused.source).map(Current::source).orElse(unused.source);
+            Sources.requireUnaffected(call.in(unused.heap), watched, call.heap());
             return unused.source;
         }
         throw call.refusal(
@@ -85,7 +86,7 @@ final class Cursors {
     private static Val next(Call call) {
         Val source = take(call, call.argument(0));
         if (current(source).isPresent()) {
-            return current(source).get();
+            return current(source).get().element;
         }
         List<Run> runs = Sources.runs(call, source);
         Val first = Sequences.requireFirst(call, runs);
@@ -98,9 +99,9 @@ final class Cursors {
         return first;
     }
 
-    private static Optional<Val> current(Val source) {
-        return source instanceof Val.Opaque at && at.content() instanceof Val element
-                ? Optional.of(element)
+    private static Optional<Current> current(Val source) {
+        return source instanceof Val.Opaque at && at.content() instanceof Current current
+                ? Optional.of(current)
                 : Optional.empty();
     }
 }

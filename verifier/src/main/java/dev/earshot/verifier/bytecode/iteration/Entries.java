@@ -4,6 +4,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,10 @@ final class Entries {
         boolean isCurrent(Call call) {
             return call.heap().entrySet().containsAll(contents.entrySet());
         }
+
+        boolean isLeft(Call call) {
+            return !Collections.disjoint(call.heap().keySet(), contents.entrySet());
+        }
     }
 
     private static final Object OUTDATED = "outdated";
@@ -35,6 +40,11 @@ final class Entries {
     static final Datum FIXED = mark(Set.of(new Taken(null, Map.of(), true)));
 
     private Entries() {}
+
+    /** The heap has this key once the cell has left the content. If it returns to it, its entries may be others. */
+    static Object former(Object cell, Val content) {
+        return Map.entry(cell, content);
+    }
 
     static Datum of(Datum key, Datum value, Datum mark) {
         return new Datum.Product(Map.Entry.class, List.of(key, value, mark));
@@ -80,7 +90,7 @@ final class Entries {
         if (part >= 0
                 && sources.stream()
                         .allMatch(each -> each instanceof Taken taken
-                                && ((part == 0 && taken.keepsKey) || taken.isCurrent(call)))) {
+                                && ((part == 0 && taken.keepsKey) || (taken.isCurrent(call) && !taken.isLeft(call))))) {
             return new Val.Data(entry.components().get(part));
         }
         if (sources.size() == 1

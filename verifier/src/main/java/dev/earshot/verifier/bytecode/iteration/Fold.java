@@ -152,6 +152,10 @@ final class Fold {
             Val old = entry.getValue();
             Val now = next(step, key);
             Accumulator known = accumulators.get(key);
+            Object former = Entries.former(key, initial(key));
+            if (step.next().filter(way -> way.state().containsKey(former)).isPresent()) {
+                isWider |= before.put(former, Val.Unset.UNSET) == null;
+            }
             if (key instanceof Val.Cell cell
                     && old instanceof Val.Sequence list
                     && now instanceof Val.Sequence later

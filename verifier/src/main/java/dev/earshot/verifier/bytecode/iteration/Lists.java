@@ -73,16 +73,13 @@ final class Lists {
             case "sort/1" ->
                 replace(call, Sequences.sorted(Views.without(call, self), Sources.runs(call, self), call.argument(1)));
             case "removeIf/1" -> {
+                // refuses a test with effects, before the search for the result can apply them
+                List<Run> kept = Sequences.flatMap(Views.without(call, self), Sources.runs(call, self), (inner, it) -> {
+                    Term goes = inner.holds(Predicate.class, call.argument(1), inner.path(), it);
+                    return List.of(Run.of(Terms.not(goes), it));
+                });
                 Val found = Models.of(call.named("anyMatch"), StreamModel.class);
-                replace(
-                        call,
-                        Sequences.flatMap(
-                                Views.without(call, self),
-                                Sources.runs(call, self),
-                                (inner, element) -> List.of(Run.of(
-                                        Terms.not(
-                                                inner.holds(Predicate.class, call.argument(1), inner.path(), element)),
-                                        element))));
+                replace(call, kept);
                 yield found;
             }
             default -> Containers.common(call, method);

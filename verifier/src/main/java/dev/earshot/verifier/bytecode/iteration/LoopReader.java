@@ -88,19 +88,20 @@ final class LoopReader {
     private void throughIterator(Val.Opaque iterator) {
         Val source = Cursors.take(context, iterator);
         fold(Sources.runs(context, source), (start, element, path) -> {
+            Call before = context.in(start).on(path);
             Loop.Outcome outcome =
-                    loop.iterate(with(start, iterator, Cursors.at(element, path)), path, test -> Literal.TRUE);
+                    loop.iterate(Cursors.at(before, iterator, source, element), path, it -> Literal.TRUE);
             outcome.exits().values().forEach(way -> way.state().remove(iterator));
             outcome.next().ifPresent(next -> {
                 if (next.state().containsKey(iterator)
                         || !iterator.equals(next.state().get(loop.iterator().orElseThrow()))) {
                     throw new Unreadable("a loop does not call next() once in each iteration; use for (M m : in)");
                 }
-                Sources.requireUnaffected(context.in(start).on(path), source, next.state());
+                Sources.requireUnaffected(before, source, next.state());
             });
             return outcome;
         });
-        leave(with(state, iterator, Cursors.at(Val.Data.NULL, context.path())));
+        leave(Cursors.at(here(), iterator, source, Val.Data.NULL));
         exits.values().forEach(way -> way.state().remove(iterator));
     }
 

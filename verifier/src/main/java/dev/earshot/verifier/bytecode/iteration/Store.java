@@ -196,6 +196,9 @@ final class Store {
                     ? new Val.Sequence(content instanceof Val.Sequence list ? list.runs() : Sources.runs(call, content))
                     : new Val.Data(keyed(call, content).from(keyed(call, old).origin()));
             call.heap().put(cell, Conditionals.join(guard, now, old));
+            if (!now.equals(old) && old instanceof Val.Data) {
+                call.heap().put(Entries.former(cell, old), Val.Unset.UNSET);
+            }
         } else {
             throw call.refusal(SHARED);
         }

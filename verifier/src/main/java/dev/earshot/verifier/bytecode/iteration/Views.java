@@ -41,12 +41,13 @@ final class Views {
                 new Val.Live(new Watch(collection, Store.roots(call, collection), contents(call, collection), keys)));
     }
 
-    /** What the cells hold in which the collection may lie. */
+    /** What the cells hold in which the collection may lie. A content that has returned equals no other. */
     static Map<Val.Cell, Val> contents(Call call, Val collection) {
         Map<Val.Cell, Val> contents = new HashMap<>();
-        Store.roots(call, collection)
-                .keySet()
-                .forEach(root -> contents.put(root, call.heap().getOrDefault(root, SPOILED)));
+        for (Val.Cell root : Store.roots(call, collection).keySet()) {
+            Val now = call.heap().getOrDefault(root, SPOILED);
+            contents.put(root, call.heap().containsKey(Entries.former(root, now)) ? new Val.Live(new Object()) : now);
+        }
         return contents;
     }
 

@@ -41,7 +41,7 @@ public final class CollectorsModel {
     static <T, C extends Collection<T>> Function<Stream<T>, C> toCollection(Supplier<C> factory) {
         return stream -> {
             C collection = factory.get();
-            stream.forEach(collection::add);
+            stream.forEach(element -> collection.add(element));
             return collection;
         };
     }
@@ -67,8 +67,9 @@ public final class CollectorsModel {
     }
 
     /** Unlike {@code Stream.reduce}, it does not throw if the result is null. */
+    @SuppressWarnings("StreamToIterable") // traversed once, and lazily as in the JDK
     private static <T> Function<Stream<T>, Optional<T>> reducing(BinaryOperator<T> operator) {
-        return stream -> StreamModel.reduced(stream.toList(), operator, true);
+        return stream -> StreamModel.reduced(stream::iterator, operator, true);
     }
 
     static <T, U, R> Function<Stream<T>, R> mapping(Function<T, U> function, Function<Stream<U>, R> downstream) {
