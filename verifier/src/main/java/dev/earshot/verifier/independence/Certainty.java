@@ -6,13 +6,19 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.walk.TermMemo;
+import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.Tautology;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Shows by intervals that a condition holds throughout every run that the explorer covers. */
 @NullMarked
 final class Certainty {
+    private static final int TRIES = 64;
 
     private final Magnitudes magnitudes;
     private final long phases;
@@ -22,6 +28,21 @@ final class Certainty {
     Certainty(Magnitudes magnitudes, long phases) {
         this.magnitudes = magnitudes;
         this.phases = phases;
+    }
+
+    /** The first condition of a method that may be false while the code goes on. */
+    Optional<Definedness> doubtful(List<Definedness> ofMethod) {
+        List<Term> passed = new ArrayList<>();
+        for (Definedness each : ofMethod) {
+            if (each.exact()) {
+                passed.add(each.condition());
+            } else if (each.kind() != Definedness.Kind.DEFINED
+                    && !isAlways(true, each.condition())
+                    && passed.stream().noneMatch(it -> Tautology.isFound(Terms.implies(it, each.condition()), TRIES))) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the formula always has this value. */

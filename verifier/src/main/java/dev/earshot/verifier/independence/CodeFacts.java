@@ -128,7 +128,7 @@ public record CodeFacts(
      * @param checkpoint runs often while the code is read
      */
     public <P extends RoundProcess<?, ?>> CodeFacts vouchedFor(
-            Protocol<P> protocol, List<?> claims, List<?> inputs, Runnable checkpoint) {
+            Protocol<P> protocol, int n, List<?> claims, List<?> inputs, Runnable checkpoint) {
         if (doubt.isEmpty()) {
             return this;
         }
@@ -138,7 +138,7 @@ public record CodeFacts(
         inputs.forEach(input -> unread.objects().owned(input, "an input"));
         unread.finish();
         Readings.Read read = Readings.of(protocol, checkpoint);
-        if (unread.doubt() != null || !read.isWhole()) {
+        if (unread.doubt() != null || !read.isWhole() || !read.isFaithful(n, protocol.parameters())) {
             return this;
         }
         return new CodeFacts(

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.independence;
 
+import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
@@ -17,6 +18,7 @@ import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -127,6 +129,35 @@ final class Magnitudes {
             setAlways(field, List.of(first.plus(new Magnitude(sum, 0, 0, 0, (double) sum))));
             functions.put(Tense.NOW.of(field), List.of(first.plus(new Magnitude(sum, 0, 0, 0, (double) last))));
             functions.put(Tense.INITIAL.of(field), List.of(first));
+        }
+    }
+
+    /** Bounds the fields that no round moves by more than 1, except to a bounded number, by the limit on rounds. */
+    void boundByRounds() {
+        for (Layout.Update start : system.initial().updates()) {
+            Function field = start.function();
+            if (mayGrow(field)) {
+                Set<Term> seen = new HashSet<>();
+                List<Magnitude> origins = new ArrayList<>(of(start.value()));
+                updates().stream()
+                        .filter(update -> update.function().equals(field))
+                        .forEach(update -> addOrigins(
+                                update.value(), Terms.apply(field, List.copyOf(update.arguments())), seen, origins));
+                if (origins.stream().allMatch(Magnitude::isPlain)) {
+                    setAlways(field, sums(origins, List.of(Magnitude.between(-Limits.ROUNDS, Limits.ROUNDS))));
+                }
+            }
+        }
+        known.clear();
+    }
+
+    private void addOrigins(Term value, Term old, Set<Term> seen, List<Magnitude> origins) {
+        if (value instanceof Apply choice && choice.is(Operator.ITE)) {
+            if (seen.add(choice)) {
+                choice.arguments().subList(1, 3).forEach(each -> addOrigins(each, old, seen, origins));
+            }
+        } else if (!(Terms.sub(value, old) instanceof Literal step && -1 <= step.value() && step.value() <= 1)) {
+            origins.addAll(of(value));
         }
     }
 

@@ -18,7 +18,6 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -41,8 +40,6 @@ import org.jspecify.annotations.NullMarked;
 final class PhaseUse {
     /** The limit on early and recent phases and on the period, each of which multiplies the states. */
     static final int MOST_PHASES = 64;
-
-    private static final int TRIES = 64;
 
     /** Thrown where a phase is used in another way. */
     private static final class Obstacle extends RuntimeException {
@@ -206,19 +203,10 @@ final class PhaseUse {
 
     /** After an overflow, or with a value that the logic lacks, the code goes on where the relation does not. */
     private void requireExact(List<Definedness> ofMethod) {
-        List<Term> passed = new ArrayList<>();
-        for (Definedness each : ofMethod) {
+        certainty.doubtful(ofMethod).ifPresent(each -> {
             place = each::where;
-            if (each.exact()) {
-                passed.add(each.condition());
-            } else if (each.kind() != Definedness.Kind.DEFINED) {
-                require(
-                        certainty.isAlways(true, each.condition())
-                                || passed.stream()
-                                        .anyMatch(it -> Tautology.isFound(Terms.implies(it, each.condition()), TRIES)),
-                        "is read only on the condition that " + each.what());
-            }
-        }
+            throw new Obstacle("is read only on the condition that " + each.what());
+        });
     }
 
     private void check(List<Definedness> more) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.independence;
 
+import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.BoundedReading;
 import dev.earshot.verifier.bytecode.Reading;
@@ -35,6 +36,11 @@ public final class Readings {
         READ.put(protocol, new SoftReference<>(new Read(read, "")));
     }
 
+    /** Ends an offer. It was read for a proof, and so trusts that code fails wherever it is read to. */
+    public static void withdraw(Protocol<?> protocol) {
+        READ.remove(protocol);
+    }
+
     /** The system as the code says it, or else the first refusal in one line. */
     record Read(Optional<RoundSystem> system, String refusal) {
         /** Whether {@code output} and {@code enough} were read too. */
@@ -45,6 +51,52 @@ public final class Readings {
                                     round.isOutputRead() && round.waiting().isPresent());
         }
 
+        /** Whether no run meets an overflow or a value that the logic lacks, after which unread code may run. */
+        boolean isFaithful(int n, Map<String, Integer> parameters) {
+            return doubtful(n, parameters).isEmpty()
+                    || withoutNeedlessNullTests().doubtful(n, parameters).isEmpty();
+        }
+
+        private Optional<Definedness> doubtful(int n, Map<String, Integer> parameters) {
+            RoundSystem read = system.orElseThrow();
+            return DeepStack.call(() -> {
+                Magnitudes magnitudes = new Magnitudes(read, n, parameters, false);
+                magnitudes.boundByRounds();
+                Certainty certainty =
+                        new Certainty(magnitudes, Limits.ROUNDS / read.rounds().size());
+                return Stream.concat(
+                                ofProcesses(),
+                                Stream.concat(
+                                                named(),
+                                                read.terminations().stream().flatMap(Read::parts))
+                                        .flatMap(claim -> claim.at().stream().map(at -> at.defined())))
+                        .flatMap(method -> certainty.doubtful(method).stream())
+                        .findFirst();
+            });
+        }
+
+        private Stream<List<Definedness>> ofProcesses() {
+            RoundSystem read = system.orElseThrow();
+            return Stream.concat(
+                    Stream.of(read.initial().defined()),
+                    read.rounds().stream()
+                            .flatMap(round ->
+                                    Stream.of(round.defined(), round.waiting().orElse(List.of()))));
+        }
+
+        private Stream<GuidedClaim> named() {
+            RoundSystem read = system.orElseThrow();
+            return Stream.of(read.claims(), read.assumptions(), read.constraints())
+                    .flatMap(List::stream);
+        }
+
+        private static Stream<GuidedClaim> parts(RoundChain good) {
+            return Stream.concat(
+                    good.start().stream(),
+                    good.links().stream()
+                            .flatMap(link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached()))));
+        }
+
         /** Whether a result may depend on an order of iteration. */
         boolean picks() {
             return system.orElseThrow().rounds().stream().anyMatch(Counterexamples::chooses) || mayMissFailure();
@@ -52,12 +104,7 @@ public final class Readings {
 
         /** Whether a loop may end before the element at which it would throw. The relation does not show its order. */
         boolean mayMissFailure() {
-            RoundSystem read = system.orElseThrow();
-            return Stream.concat(
-                            Stream.of(read.initial().defined()),
-                            read.rounds().stream()
-                                    .flatMap(round -> Stream.of(
-                                            round.defined(), round.waiting().orElse(List.of()))))
+            return ofProcesses()
                     .flatMap(List::stream)
                     .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
         }
@@ -66,14 +113,9 @@ public final class Readings {
         Set<String> partialClaims() {
             RoundSystem read = system.orElseThrow();
             Set<String> names = new HashSet<>();
-            Stream.of(read.claims(), read.assumptions(), read.constraints())
-                    .flatMap(List::stream)
-                    .filter(Read::isPartial)
-                    .forEach(claim -> names.add(claim.name()));
+            named().filter(Read::isPartial).forEach(claim -> names.add(claim.name()));
             for (RoundChain good : read.terminations()) {
-                Stream<GuidedClaim> links = good.links().stream()
-                        .flatMap(link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached())));
-                if (Stream.concat(good.start().stream(), links).anyMatch(Read::isPartial)) {
+                if (parts(good).anyMatch(Read::isPartial)) {
                     names.add(good.name());
                 }
             }

@@ -4,6 +4,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.independence.Readings;
 import dev.earshot.verifier.session.Scheduler;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,11 @@ public final class Pipeline implements Backend {
 
     @Override
     public Report verify(Protocol<?> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
-        return new Job<>(protocol, claims, setup, scheduler).report();
+        try {
+            return new Job<>(protocol, claims, setup, scheduler).report();
+        } finally {
+            Readings.withdraw(protocol);
+        }
     }
 
     @Override

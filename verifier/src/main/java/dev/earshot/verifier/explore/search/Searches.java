@@ -85,7 +85,11 @@ public final class Searches<P extends RoundProcess<?, ?>> {
             return setup.options().reductions() == ExplorationOptions.Reductions.NONE
                     ? seen
                     : seen.vouchedFor(
-                            setup.protocol(), setup.conditions(), setup.domain(), new Deadline(setup.options())::check);
+                            setup.protocol(),
+                            setup.n(),
+                            setup.conditions(),
+                            setup.domain(),
+                            new Deadline(setup.options())::check);
         } catch (Deadline.Passed e) {
             return seen;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.independence.CodeFacts;
 import dev.earshot.verifier.independence.Phases;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +53,16 @@ class AbsentValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Threshold", "NullArray", "NullOption", "NullFlags", "AlteredEmpty", "LargestNull"})
+    @ValueSource(
+            strings = {
+                "Threshold",
+                "NullArray",
+                "NullOption",
+                "NullFlags",
+                "AlteredEmpty",
+                "LargestNull",
+                "NullCollection"
+            })
     void correct_code_is_proved(String name) throws ClassNotFoundException {
         assertThat(verdicts(name)).isNotEmpty().allMatch(Verdict.Proved.class::isInstance);
     }
@@ -97,6 +107,28 @@ class AbsentValuesTest {
         assertThat(Phases.of(compiled.protocol(name), 2, Set.of("good"), () -> {})
                         .kind())
                 .isEqualTo(use);
+    }
+
+    @Test
+    void a_verification_leaves_no_reading_that_trusts_a_failure() throws ClassNotFoundException {
+        var protocol = compiled.protocol("CertainFailure");
+        ToyBudget.verifier(20).inferring(false).verify(protocol);
+
+        assertThat(Phases.of(protocol, 2, Set.of("good"), () -> {}).kind()).isEqualTo(Phases.Kind.ANYTHING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ClockAfterNull, false", "ClockAfterOverflow, false", "FastCounter, false", "SlowCounter, true"})
+    void a_relation_shows_determinism_only_if_no_run_leaves_it(String name, boolean isShown)
+            throws ClassNotFoundException {
+        var protocol = compiled.protocol(name);
+        CodeFacts seen = CodeFacts.of(protocol, List.of(), List.of());
+
+        assertThat(seen.doubt()).isPresent();
+        assertThat(seen.vouchedFor(protocol, 2, List.of(), List.of(), () -> {})
+                        .doubt()
+                        .isEmpty())
+                .isEqualTo(isShown);
     }
 
     private static List<Verdict> verdicts(String name) throws ClassNotFoundException {
