@@ -67,9 +67,15 @@ class MiniaturesTest {
     }
 
     static final class Large extends Guarded {
+        private final int limit;
+
+        Large() {
+            limit = 400;
+        }
+
         @Override
         boolean isReached() {
-            return n() > 400;
+            return n() > limit;
         }
     }
 
@@ -82,6 +88,12 @@ class MiniaturesTest {
 
     static final class Small extends Guarded {
         static final int LIMIT = limit();
+
+        Small() {
+            for (int i = 3; i != 10; i++) {
+                x++;
+            }
+        }
 
         static int limit() {
             return 1000;
@@ -109,7 +121,7 @@ class MiniaturesTest {
     }
 
     @Test
-    void small_constants_the_ends_of_types_and_the_code_of_initialisers_stay() {
+    void small_constants_the_ends_of_types_static_initialisers_and_the_loops_of_constructors_stay() {
         assertThat(Miniature.of(Protocol.of(Small::new))).isEmpty();
         assertThat(Miniature.of(Protocol.of(Between::new)))
                 .map(Miniature::toString)

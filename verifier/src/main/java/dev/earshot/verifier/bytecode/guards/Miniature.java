@@ -19,7 +19,9 @@ import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 
 /**
@@ -61,7 +63,10 @@ public final class Miniature {
                 .toList();
     }
 
-    /** The code of steps and claims. What runs before the reader has admitted it stays as the author wrote it. */
+    /**
+     * The code of steps, claims and constructors. Static initialisers stay as they are, since they may do anything. So do
+     * the loops of constructors, which run before the reader could refuse an endless one.
+     */
     private static Set<Code> methods(Protocol<?> protocol) {
         CalledMethods called = new CalledMethods(protocol.type());
         List<Class<?>> process = List.of(protocol.type());
@@ -71,11 +76,18 @@ public final class Miniature {
         called.from(Specifications.all(protocol.type()), Set.of("specify")).stream()
                 .filter(code -> code.method().desc.endsWith(")Z"))
                 .forEach(methods::add);
+        Set<Code> constructing = called.from(process, Set.of("<init>", "rounds"));
+        methods.addAll(constructing);
+        methods.removeIf(code -> constructing.contains(code) && hasLoop(code.method().instructions));
         List<Class<?>> owners =
                 methods.stream().<Class<?>>map(Code::owner).distinct().toList();
         methods.removeAll(called.from(owners, Set.of("<clinit>")));
-        methods.removeAll(called.from(process, Set.of("<init>", "rounds")));
         return methods;
+    }
+
+    private static boolean hasLoop(InsnList code) {
+        return Stream.of(code.toArray())
+                .anyMatch(it -> it instanceof JumpInsnNode jump && code.indexOf(jump.label) < code.indexOf(jump));
     }
 
     private static Optional<Number> large(AbstractInsnNode instruction) {
