@@ -100,11 +100,13 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             return before != null && terms.equals(before);
         }
 
-        void run(BooleanSupplier running) {
+        /** What the code throws, or null. */
+        Throwable run(BooleanSupplier running) {
             if (!hasRun) {
                 hasRun = true;
                 thrown = Compared.thrownBy(() -> value = running.getAsBoolean());
             }
+            return thrown;
         }
     }
 
@@ -242,8 +244,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             if (call.repeats(said) || !comparison.affords(said.formula()) || !comparison.affords(said.inRange())) {
                 return;
             }
-            call.run(code);
-            if (call.thrown == null && Evaluator.holds(said.inRange(), structure)) {
+            if (Evaluator.holds(said.inRange(), structure) && call.run(code) == null) {
                 comparison.equal(
                         call.value,
                         () -> Evaluator.holds(said.formula(), structure),
@@ -271,8 +272,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                     return;
                 }
             }
-            call.run(code);
-            if (comparison.defined(what, call.thrown, at.defined(), structure, variables)) {
+            if (comparison.defined(what, () -> call.run(code), at.defined(), structure, variables)) {
                 comparison.equal(
                         call.value,
                         () -> JavaValues.truth(Evaluator.evaluate(at.formula(), structure, variables)),

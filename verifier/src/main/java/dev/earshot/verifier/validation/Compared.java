@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Definedness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,11 +113,16 @@ final class Compared {
     /**
      * What the code did against what has to be defined.
      *
-     * @param thrown what was thrown, or null
+     * @param running gives what the code throws, or null. It is not asked where an integer leaves its type: nothing is
+     *     compared there, and a loop whose counter wraps around may never end.
      * @return whether the code went on with the numbers of the relation: it did not throw, and no integer left its type
      */
     boolean defined(
-            String what, Throwable thrown, List<Definedness> defined, Structure structure, Map<Var, Value> variables) {
+            String what,
+            Supplier<Throwable> running,
+            List<Definedness> defined,
+            Structure structure,
+            Map<Var, Value> variables) {
         made++;
         Definedness broken = null;
         Definedness certain = null;
@@ -129,18 +135,23 @@ final class Compared {
                 certain = each.exact() ? each : certain;
             }
         }
+        if (!inRange) {
+            outOfRange++;
+            isAllDefined = false;
+            return false;
+        }
+        Throwable thrown = running.get();
         if (thrown != null && broken == null && defined.stream().noneMatch(Compared::rangesOverIntegers)) {
             Uncopyable.rethrow(thrown);
             throw new AssertionError(
                     context(what + " threw " + thrown + ", but all that must be defined is, as read: " + defined),
                     thrown);
         }
-        if (thrown == null && certain != null && inRange) {
+        if (thrown == null && certain != null) {
             throw new AssertionError(context(what + " did not throw, but this is false as read: " + certain));
         }
-        outOfRange += inRange ? 0 : 1;
         isAllDefined &= thrown == null && broken == null;
-        return thrown == null && inRange;
+        return thrown == null;
     }
 
     /** Such a condition is evaluated for some integers only, so it may be false unnoticed. */
@@ -150,6 +161,17 @@ final class Compared {
                         each.condition(),
                         part -> part instanceof Bind bind
                                 && bind.variables().stream().anyMatch(it -> it.sort() == Sort.INT));
+    }
+
+    /** Runs the code when it is first asked what that throws. */
+    static Supplier<Throwable> once(Runnable code) {
+        List<Throwable> thrown = new ArrayList<>();
+        return () -> {
+            if (thrown.isEmpty()) {
+                thrown.add(thrownBy(code));
+            }
+            return thrown.get(0);
+        };
     }
 
     /** Runs the code; what it throws is the result. */

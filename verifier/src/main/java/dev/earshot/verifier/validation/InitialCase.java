@@ -81,7 +81,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
             constantsFit &= world.parameters.isEmpty() || isInRange(steps.get(0).before(), self);
             for (States.Step step : steps) {
                 InitialState initial = step.form().initial();
-                if (comparison.defined("init", thrown, initial.defined(), step.before(), self)) {
+                if (comparison.defined("init", () -> thrown, initial.defined(), step.before(), self)) {
                     States.compare(protocol, host.process(), p, step, world, comparison, "after init");
                     if (!initial.coins().isEmpty()) {
                         step.choices().compareTosses(p, comparison);
@@ -98,8 +98,8 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
                 new Choices(system.initial().process(), system.initial().coins(), world).made(before(), List.of());
         for (int p : world.watched) {
             Map<Var, Value> self = Map.of(system.initial().process(), new Value.Process(p));
-            forms.forEach(form ->
-                    comparison.defined("the constructor", thrown, form.initial().defined(), before, self));
+            forms.forEach(form -> comparison.defined(
+                    "the constructor", () -> thrown, form.initial().defined(), before, self));
         }
     }
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Compares one round: what is sent to whom, then the update of every process. */
@@ -171,7 +172,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         Outgoing<Object> out = new Outgoing<>(world.n);
         sent.add(out);
         ProcessHost<P> host = hosts.host(q, Coins.none());
-        Throwable thrown = Compared.thrownBy(() -> host.send(out));
+        Supplier<Throwable> thrown = Compared.once(() -> host.send(out));
         boolean goesOn = true;
         for (RoundSystem form : forms) {
             goesOn &= compareSent(round(form), q, thrown, before);
@@ -187,7 +188,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     }
 
     /** Tells whether the code went on with the numbers of the relation. */
-    private boolean compareSent(RoundRelation round, int q, Throwable thrown, Structure before) {
+    private boolean compareSent(RoundRelation round, int q, Supplier<Throwable> thrown, Structure before) {
         Outgoing<Object> out = sent.get(q);
         Map<Var, Value> variables = new HashMap<>();
         variables.put(round.sender(), new Value.Process(q));
@@ -253,18 +254,19 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
                     ? null
                     : Compared.thrownBy(() -> hosts.host(p, Coins.none()).enough(slots.mailbox()));
             ProcessHost<P> host = hosts.host(p, choices.coins());
-            Throwable thrown = Compared.thrownBy(() -> host.update(slots.mailbox()));
+            Supplier<Throwable> thrown = Compared.once(() -> host.update(slots.mailbox()));
             for (States.Step step : steps) {
                 inSomeOrder(p, step, tried -> compareUpdate(p, host.process(), tried, asking, thrown));
             }
         }
     }
 
-    private void compareUpdate(int p, P process, States.Step step, Throwable asking, Throwable thrown) {
+    private void compareUpdate(int p, P process, States.Step step, Throwable asking, Supplier<Throwable> thrown) {
         RoundRelation round = round(step.form());
         Map<Var, Value> self = Map.of(round.process(), new Value.Process(p));
         round.waiting()
-                .ifPresent(waiting -> comparison.defined("enough of p" + p, asking, waiting, step.before(), self));
+                .ifPresent(
+                        waiting -> comparison.defined("enough of p" + p, () -> asking, waiting, step.before(), self));
         if (comparison.defined("update of p" + p, thrown, defined(round, round.process()), step.before(), self)) {
             States.compare(protocol, process, p, step, world, comparison, "after the round");
             step.choices().compareTosses(p, comparison);
