@@ -105,6 +105,23 @@ class MiniaturesTest {
         }
     }
 
+    static final class Counted extends Guarded {
+        Counted() {
+            countTo(10);
+        }
+
+        private void countTo(int end) {
+            for (int i = 3; i != end; i++) {
+                x++;
+            }
+        }
+
+        @Override
+        boolean isReached() {
+            return n() > 400;
+        }
+    }
+
     static final class Supplied extends Guarded {
         Supplied(boolean bad) {
             this.bad = bad;
@@ -128,6 +145,13 @@ class MiniaturesTest {
                 .containsExactly(
                         "a copy of the code with 2 for 400, 2 for 5000000000",
                         "a copy of the code with 2 for 400, 4 for 5000000000");
+    }
+
+    @Test
+    void the_bound_of_a_loop_in_a_construction_stays_wherever_it_is_written() {
+        assertThat(Miniature.of(Protocol.of(Counted::new)))
+                .map(Miniature::toString)
+                .containsExactly("a copy of the code with 2 for 400");
     }
 
     @Tag("medium")

@@ -64,8 +64,9 @@ public final class Miniature {
     }
 
     /**
-     * The code of steps, claims and constructors. Static initialisers stay as they are, since they may do anything. So do
-     * the loops of constructors, which run before the reader could refuse an endless one.
+     * The code of steps, claims and constructors. Static initialisers stay as they are, since they may do anything. So does
+     * all code of a construction with a loop: any of its constants may be a bound, and it runs before the reader could
+     * refuse an endless loop.
      */
     private static Set<Code> methods(Protocol<?> protocol) {
         CalledMethods called = new CalledMethods(protocol.type());
@@ -77,8 +78,11 @@ public final class Miniature {
                 .filter(code -> code.method().desc.endsWith(")Z"))
                 .forEach(methods::add);
         Set<Code> constructing = called.from(process, Set.of("<init>", "rounds"));
-        methods.addAll(constructing);
-        methods.removeIf(code -> constructing.contains(code) && hasLoop(code.method().instructions));
+        if (constructing.stream().anyMatch(code -> hasLoop(code.method().instructions))) {
+            methods.removeAll(constructing);
+        } else {
+            methods.addAll(constructing);
+        }
         List<Class<?>> owners =
                 methods.stream().<Class<?>>map(Code::owner).distinct().toList();
         methods.removeAll(called.from(owners, Set.of("<clinit>")));
