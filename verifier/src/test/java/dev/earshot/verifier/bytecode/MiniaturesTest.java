@@ -82,7 +82,8 @@ class MiniaturesTest {
     static final class Between extends Guarded {
         @Override
         boolean isReached() {
-            return n() > 400 && n() < 5_000_000_000L;
+            long size = n();
+            return size > 400 && size < 5_000_000_000L;
         }
     }
 
