@@ -134,6 +134,31 @@ class MiniaturesTest {
         }
     }
 
+    static final class Stated extends Guarded {
+        static int limit() {
+            return 6;
+        }
+
+        @Override
+        boolean isReached() {
+            return n() > limit();
+        }
+
+        static final class Several implements Specification<Stated> {
+            @Override
+            public void specify(Spec<Stated> spec) {
+                for (int i = 3; i != limit(); i++) {
+                    spec.property("claim " + i, g -> g.n() > 0);
+                }
+            }
+        }
+    }
+
+    @Test
+    void the_bound_of_a_loop_that_states_claims_stays() {
+        assertThat(Miniature.of(Protocol.of(Stated::new, new Stated.Several()))).isEmpty();
+    }
+
     private static Report verified(Protocol<?> protocol) {
         return new Verifier(ToyBudget.limited(Options.usual()), Progress.none(), Reader.create()).verify(protocol);
     }

@@ -65,7 +65,7 @@ public final class Miniature {
 
     /**
      * The code of steps, claims and constructors. Static initialisers stay as they are, since they may do anything. So does
-     * all code of a construction with a loop: any of its constants may be a bound, and it runs before the reader could
+     * the code of a construction or a specification with a loop: any of its constants may be a bound, and it runs before the reader could
      * refuse an endless loop.
      */
     private static Set<Code> methods(Protocol<?> protocol) {
@@ -74,14 +74,17 @@ public final class Miniature {
         Set<Code> methods = new LinkedHashSet<>(called.from(process, Set.of("init", "output")));
         protocol.rounds()
                 .forEach(round -> methods.addAll(called.from(List.of(round), Set.of("send", "update", "enough"))));
-        called.from(Specifications.all(protocol.type()), Set.of("specify")).stream()
-                .filter(code -> code.method().desc.endsWith(")Z"))
-                .forEach(methods::add);
+        Set<Code> stating = called.from(Specifications.all(protocol.type()), Set.of("specify"));
+        stating.stream().filter(code -> code.method().desc.endsWith(")Z")).forEach(methods::add);
         Set<Code> constructing = called.from(process, Set.of("<init>", "rounds"));
-        if (constructing.stream().anyMatch(code -> hasLoop(code.method().instructions))) {
+        if (constructing.stream().anyMatch(Miniature::hasLoop)) {
             methods.removeAll(constructing);
         } else {
             methods.addAll(constructing);
+        }
+        if (stating.stream().anyMatch(code -> code.method().desc.endsWith(")V") && hasLoop(code))) {
+            methods.removeIf(
+                    code -> stating.contains(code) && !code.method().name.startsWith("lambda$"));
         }
         List<Class<?>> owners =
                 methods.stream().<Class<?>>map(Code::owner).distinct().toList();
@@ -89,7 +92,8 @@ public final class Miniature {
         return methods;
     }
 
-    private static boolean hasLoop(InsnList code) {
+    private static boolean hasLoop(Code method) {
+        InsnList code = method.method().instructions;
         return Stream.of(code.toArray())
                 .anyMatch(it -> it instanceof JumpInsnNode jump && code.indexOf(jump.label) < code.indexOf(jump));
     }
