@@ -183,4 +183,16 @@ class AdviceTest {
         assertThat(confident).isGreaterThanOrEqualTo(100);
         assertThat(20 * wrong).isLessThanOrEqualTo(confident);
     }
+
+    @Test
+    void an_empty_protocol_is_refused() throws IOException {
+        Files.writeString(folder.resolve("e.yaml"), "protocol:\ntimeout: [1ms, 1s]\n");
+
+        for (String command : List.of("e.yaml", "tune e.yaml", "--set protocol=LastVoting,")) {
+            Ran ran = ran(folder, "experiment " + command);
+
+            assertThat(ran.err()).contains(": protocol has an empty value; it is a name that earshot list prints");
+            assertThat(ran.exit()).isEqualTo(3);
+        }
+    }
 }

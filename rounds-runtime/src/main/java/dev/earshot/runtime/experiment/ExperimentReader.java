@@ -145,6 +145,9 @@ final class ExperimentReader {
             SettingLine entry = entries.get(key.word());
             if (entry == null && key.byDefault().isEmpty()) {
                 problem("", key.word() + " is missing; it is " + key.allowed());
+            } else if (key.byDefault().isEmpty()
+                    && entry.values().stream().anyMatch(value -> value.text().isEmpty())) {
+                problem(entry.where(), key.word() + " has an empty value; it is " + key.allowed());
             }
             List<String> texts = entry == null
                     ? List.of(key.byDefault())
