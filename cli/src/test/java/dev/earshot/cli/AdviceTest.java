@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Studies say that a setting is as good or worse only if their runs show it. */
 class AdviceTest {
@@ -194,5 +196,32 @@ class AdviceTest {
             assertThat(ran.err()).contains(": protocol has an empty value; it is a name that earshot list prints");
             assertThat(ran.exit()).isEqualTo(3);
         }
+    }
+
+    /** Each value makes the mean far higher, by an event that none of the runs has. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "timeout; 5s; delay=matrix(links.csv)",
+                "timeout; 5s; protocol=NewAlgorithm --set n=4 --set catch-up=first --set delay=uniform(2ms,8ms) --set seed=2",
+                "pause; random(30s,10s); repetitions=100",
+                "partition; random(30s,10s); repetitions=100",
+                "later-delay; 2s; change-at=uniform(0ms,2s) --set timeout=10s"
+            })
+    void a_rare_stall_needs_no_loss(String key, String value, String setting) throws IOException {
+        StringBuilder links = new StringBuilder("from,to,latency_ms\n");
+        for (String link : List.of("a,b,", "a,c,", "b,c,")) {
+            links.append((link + "4\n" + link + "6\n").repeat(200)).append(link + "9000\n");
+        }
+        Files.writeString(folder.resolve("links.csv"), links);
+        String study = RARE + " --set loss=0 --set timeout=20ms --set " + setting;
+        JsonNode first = json("--out a" + study);
+        JsonNode second = json("--out b" + study + " --set " + key + "=" + value);
+
+        Ran compared = ran(folder, "experiment compare a b --ignore " + key);
+
+        assertThat(second.findValue("instance_latency_ns")).isEqualTo(first.findValue("instance_latency_ns"));
+        assertThat(compared.out()).contains("cannot tell: ratio of mean 1.000");
     }
 }

@@ -1,6 +1,5 @@
 package dev.earshot.runtime.experiment.report;
 
-import dev.earshot.runtime.experiment.Stalls;
 import dev.earshot.runtime.experiment.run.AllInstances;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
@@ -29,7 +28,7 @@ public final class ComparedRuns {
     final Ratio throughput;
     final Ratio medians;
     private final List<String> outcomes;
-    private final Set<Stalls> stalls;
+    private final Set<List<?>> stalls;
     /** Whether the figures of single runs mislead, because they include a warm-up or are not independent. */
     final boolean onlyPooled;
     /** The seeds of the runs that share their random numbers. */
@@ -46,7 +45,7 @@ public final class ComparedRuns {
         private int refuted;
         boolean onlyPooled;
         final AllInstances instances = new AllInstances();
-        final Set<Stalls> stalls = new HashSet<>();
+        final Set<List<?>> stalls = new HashSet<>();
         private final Ratio medians = new Ratio();
         private final List<String> outcomes = new ArrayList<>();
         final Set<Long> shared = new HashSet<>();

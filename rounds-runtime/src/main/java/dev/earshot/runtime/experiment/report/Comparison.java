@@ -322,7 +322,7 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
 
     private static void addInstances(ComparedRuns.Builder runs, Run run, List<String> texts) {
         Stalls stalls = Stalls.of(key -> texts.get(key.ordinal()));
-        runs.stalls.add(stalls);
+        runs.stalls.add(List.of(stalls.causes(), stalls.timeout(), stalls.limit()));
         runs.instances.add(run, (long) instances(texts), stalls);
         boolean repeated =
                 texts.get(Key.RANDOM_NUMBERS.ordinal()).equals(Design.SHARED) && !runs.shared.add(run.seed());

@@ -7,6 +7,7 @@ import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Ratio;
 import dev.earshot.runtime.statistics.Tally;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 public final class AllInstances {
     private final List<Pool.Part> parts = new ArrayList<>();
     private final Ratio throughput = new Ratio();
+    private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
     private boolean lacksHistograms;
     private boolean mayStall;
     private int timedOut;
@@ -40,9 +42,11 @@ public final class AllInstances {
         Measurements measured = run.measured();
         long limit = stalls.limit();
         double timeout = measured.get(Metric.TIMEOUT_MEAN);
-        timeouts += Math.min((double) limit, Double.isNaN(timeout) ? stalls.timeout() : timeout);
+        timeout = Double.isNaN(timeout) ? stalls.timeout() : timeout;
+        timeouts += Math.min((double) limit, Math.max(timeout, (double) stalls.outage()));
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
-        mayStall |= !stalls.causes().isEmpty();
+        medians.accept(measured.get(Metric.LATENCY));
+        mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
         if (measured.histogram().isPresent()) {
             Latencies latencies = measured.histogram().get();
             parts.add(new Pool.Part(run.seed(), latencies));
