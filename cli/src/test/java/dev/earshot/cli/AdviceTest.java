@@ -224,4 +224,13 @@ class AdviceTest {
         assertThat(second.findValue("instance_latency_ns")).isEqualTo(first.findValue("instance_latency_ns"));
         assertThat(compared.out()).contains("cannot tell: ratio of mean 1.000");
     }
+
+    @Test
+    void a_search_for_a_quantile_asks_for_enough_instances_beyond_it() throws IOException {
+        Ran ran = ran(folder, "experiment tune --goal p99 --over timeout=20ms..40ms --runs 200" + RARE);
+
+        // 1,000 runs at each of 17 values
+        assertThat(Long.parseLong(ran.out().replaceFirst("(?s).*about --runs ([0-9]+).*", "$1")))
+                .isBetween(17_000L, 50_000L);
+    }
 }

@@ -138,11 +138,13 @@ public final class Pool {
         double beyond =
                 Math.min((double) runs.size(), (double) all.count() * Math.min(statistic.part(), 1 - statistic.part()));
         double correlation = shareAbove(a).correlation(baseline.shareAbove(b)) * beyond / (beyond + FEW);
+        // a quantile needs FEW instances beyond it, so the advice starts from the runs that give them
+        double lacking = Double.isInfinite(top.high()) && hasTooFew(statistic) ? FEW / beyond : 1;
         return Contrast.of(
                 a == 0 && b == 0 ? 1 : a / b,
                 combined(distance(top.low(), a), distance(b, bottom.high()), correlation),
                 combined(distance(a, top.high()), distance(bottom.low(), b), correlation),
-                Math.min(runs.size(), baseline.runs.size()));
+                (int) (Math.min(runs.size(), baseline.runs.size()) * lacking));
     }
 
     private static double distance(double low, double high) {
