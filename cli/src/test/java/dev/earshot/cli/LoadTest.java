@@ -129,4 +129,13 @@ class LoadTest {
                         .out())
                 .contains("ratio of mean 1.000", "regressions=0");
     }
+
+    @Test
+    void one_slow_instance_does_not_excuse_a_later_one_that_hangs() throws IOException {
+        String study = STEADY + " --set instances=100 --set pause=p0@0s..25s --set partition=p0|p1|p2@26s..99s";
+
+        assertThat(ran(folder, "experiment " + study).out())
+                .contains("a lower bound", " inf")
+                .doesNotContain("limit is too short");
+    }
 }

@@ -67,13 +67,15 @@ final class RunTotals {
 
     /**
      * The run ends, and its open instances are reported next. It is healthy if the oldest of them, proposed at this time,
-     * is not overdue: the others took at least half as long, and no backlog has built up.
+     * is not overdue: the others took at least half as long, and leaving it out hides at most a tenth of the run. A
+     * closed loop builds no backlog, so it may hide more if such a wait is usual.
      */
     void ends(long oldest) {
         long limit = parameters.limit().toNanos();
         long waited = limit - oldest;
-        boolean backlog = parameters.load().rate() > 0 && waited > limit / 10;
-        cutOff = !parameters.design().former() && decided > 0 && decided == count && waited <= 2 * longest && !backlog;
+        boolean overdue = waited > 2 * longest
+                || (waited > limit / 10 && (parameters.load().rate() > 0 || waited > 2 * latencies.at(0.9)));
+        cutOff = !parameters.design().former() && decided > 0 && decided == count && !overdue;
     }
 
     private long planned() {
