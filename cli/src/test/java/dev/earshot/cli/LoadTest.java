@@ -138,4 +138,11 @@ class LoadTest {
                 .contains("a lower bound", " inf")
                 .doesNotContain("limit is too short");
     }
+
+    @Test
+    void a_steady_rate_has_no_peak_at_its_start() throws IOException {
+        json(STEADY + " --set duration=600ms --set load=rate(5/s) --set repetitions=50");
+
+        assertThat(plotted("throughput", 2, 12)).isCloseTo(5, withinPercentage(50));
+    }
 }

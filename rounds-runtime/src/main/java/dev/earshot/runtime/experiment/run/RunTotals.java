@@ -115,7 +115,8 @@ final class RunTotals {
     void decided(long number, long proposed, double first, long last, int executedRounds, long change) {
         decided++;
         longest = Math.max(longest, last - proposed);
-        plot(last, TimeSeries.Sum.DECIDED, 1);
+        // an open loop proposes its first instance at once, on top of its rate
+        plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().rate() > 0 ? 0 : 1);
         ended(number, proposed, (double) last - proposed, executedRounds);
         addFirst(first - proposed);
         rounds.add((double) executedRounds);
