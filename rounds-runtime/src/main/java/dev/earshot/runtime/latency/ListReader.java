@@ -121,7 +121,7 @@ final class ListReader {
     }
 
     private long nanos(Row row) {
-        return scale.nanos(row.cell(column), table.file().name(), row.line());
+        return scale.nanos(metrics.delay(row), table.file().name(), row.line());
     }
 
     private void forEachDelay(Consumer<Row> action) {

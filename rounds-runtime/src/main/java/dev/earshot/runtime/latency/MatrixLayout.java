@@ -354,7 +354,7 @@ final class MatrixLayout {
             header = Stream.concat(Stream.of(header.get(0)), labels.stream()).toList();
         } else if (!labels.isEmpty()
                 || !(header.isEmpty()
-                        ? gap == 1 || (margin > 0 && noDiagonal)
+                        ? gap == 1 || (margin > 0 && noDiagonal) || IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i - 1, i))
                         : header.stream().filter(this::isName).count() == size + 1)) {
             return;
         }

@@ -2,10 +2,12 @@ package dev.earshot.runtime.latency;
 
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.table.Row;
+import dev.earshot.runtime.notation.Spelling;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -16,6 +18,10 @@ final class Metrics {
     private static final int MAX_LABELS = 1000;
     private static final Pattern HEADER =
             Pattern.compile("(metric|measure|field|variable|quantity|kpi|unit)s?( name)?");
+    /** A column of labels and one of numbers whose headers say nothing, so that repeated labels must name metrics. */
+    private static final Pattern KEY_AND_VALUE =
+            Pattern.compile("(name|key|series|item|stat|sensor|counter|parameter|messgroße),(value|val|wert)");
+
     private static final Pattern PLACE = Pattern.compile("host|node|target|server|url|path|endpoint|from|to|src|dst");
     private static final Pattern TIME = Pattern.compile("\\b(duration|time|ms|seconds)\\b|" + ColumnChoice.DELAY);
     private static final Pattern OTHER = Pattern.compile(
@@ -24,7 +30,8 @@ final class Metrics {
 
     private final Columns columns;
     private final Optional<String> wanted;
-    private final boolean areTimes;
+    private final int delays;
+    private final OptionalInt units;
     private final Map<Integer, Set<String>> labels = new TreeMap<>();
     private long taken;
     private long others;
@@ -32,7 +39,10 @@ final class Metrics {
     Metrics(Columns columns, int delays, Options options) {
         this.columns = columns;
         this.wanted = options.metric();
-        this.areTimes = ColumnChoice.namesDelays(columns.name(delays));
+        this.delays = delays;
+        this.units = IntStream.range(0, columns.width())
+                .filter(column -> !options.isUnitForced() && Names.words(columns.name(column)).matches("units?"))
+                .findFirst();
         IntStream.range(0, columns.width())
                 .filter(column -> column != delays && !columns.numeric().contains(column))
                 .forEach(column -> labels.put(column, new LinkedHashSet<>()));
@@ -50,6 +60,14 @@ final class Metrics {
         taken += admitted ? 1 : 0;
         others += admitted ? 0 : 1;
         return admitted;
+    }
+
+    /** The delay in a row, with the unit of time that a column of units gives it. */
+    String delay(Row row) {
+        String cell = row.cell(delays);
+        return units.isPresent() && cell.matches(".*[0-9]")
+                ? cell + Spelling.unit(row.cell(units.getAsInt())).orElse("")
+                : cell;
     }
 
     /** Refuses the rows that were seen if they mix metrics, or lack the chosen one. */
@@ -79,7 +97,8 @@ final class Metrics {
         long rest = names.stream().filter(OTHER.asPredicate()).count();
         boolean mixed = (times > 0 && (rest > 0 || times < seen.size())) || 2 * rest >= seen.size();
         return HEADER.matcher(header).matches()
-                || (mixed && !areTimes && !PLACE.matcher(header).matches());
+                || (taken > seen.size() && seen.size() < MAX_LABELS && names.size() > 1 && KEY_AND_VALUE.matcher(header + "," + Names.words(columns.name(delays))).matches())
+                || (mixed && !ColumnChoice.namesDelays(columns.name(delays)) && !PLACE.matcher(header).matches());
     }
 
     /** What the summary of the file says about the rows that were not admitted. */

@@ -88,7 +88,7 @@ final class PairList {
                     && !row.isComment()
                     && !row.cells().equals(columns.names())
                     && metrics.admits(row)) {
-                add(row, new Pair(place(row.cell(from)), place(row.cell(to))), delays, columns);
+                add(row, new Pair(place(row.cell(from)), place(row.cell(to))), metrics.delay(row), columns);
             }
             return true;
         });
@@ -116,20 +116,20 @@ final class PairList {
                 : places;
     }
 
-    private void add(Row row, Pair pair, int delays, Columns columns) {
+    private void add(Row row, Pair pair, String delay, Columns columns) {
         if (!columns.names().isEmpty() && row.width() > columns.names().size()) {
             throw new IllegalArgumentException(columns.table().where(row) + " has " + row.width()
                     + " cells under a header of " + columns.names().size() + "; put a cell with a comma in quotes");
         }
         Matrix.Cell before = cells.get(pair);
         if (before == null || Numbers.isMissing(before.text())) {
-            cells.put(pair, new Matrix.Cell(row.cell(delays), row.line()));
+            cells.put(pair, new Matrix.Cell(delay, row.line()));
         } else if (!areSamples) {
             throw new IllegalArgumentException(
                     columns.table().where(row) + " has the same pair of places as line " + before.line()
                             + ", and the rows are statistics or have weights; keep one row for each pair, or one for each sample");
-        } else if (!Numbers.isMissing(row.cell(delays))) {
-            cells.put(pair, new Matrix.Cell(row.cell(delays), row.line(), before));
+        } else if (!Numbers.isMissing(delay)) {
+            cells.put(pair, new Matrix.Cell(delay, row.line(), before));
         }
     }
 

@@ -62,6 +62,7 @@ class NothingMisreadTest {
                 "7¶8 9",
                 "  a b¶b 7¶c 8 9",
                 ",7,8¶,,9¶,,",
+                "7,8¶,9",
                 ",b,c¶a,7,8¶b,,9",
                 ",,a,x,c¶,far,1,2,3¶,a,,7,8¶,x,7,,9¶,c,8,9,"
             })
@@ -108,6 +109,8 @@ class NothingMisreadTest {
                 MIXED,
                 "metric,ms¶a,7¶b,3¶a,9",
                 "value,unit¶7,ms¶900,B¶8,ms",
+                "name,value¶response,7¶status,200¶response,9",
+                "Messgröße;Wert¶Antwortzeit;7¶Durchsatz;900¶Antwortzeit;9",
                 "latency,7¶threads,40¶latency,9",
                 "api.rtt 7¶api.errors 0¶api.rtt 9",
                 "_field;_value¶up;1¶lag;7¶up;1"
@@ -141,6 +144,7 @@ class NothingMisreadTest {
     @ValueSource(
             strings = {
                 "host,value¶cpu-1,7¶cpu-2,9",
+                "name,value¶oslo,7¶rome,9",
                 "op,latency¶rate,7¶size,9",
                 "GET /time,7¶GET /size,9",
                 "metric,value¶rtt,7¶rtt,9",
@@ -148,5 +152,16 @@ class NothingMisreadTest {
             })
     void other_labels_are_no_metrics(String text) {
         assertThat(Saved.shares(Saved.list(folder, text, "ms"))).containsOnlyKeys(7.0, 9.0);
+    }
+
+    @Test
+    void a_column_of_units_applies_to_its_rows() {
+        String list = "metric,value,unit¶rtt,7000,us¶size,900,B¶rtt,9,ms";
+
+        assertThat(Saved.shares(Saved.list(folder, list, "ms, metric rtt"))).containsOnlyKeys(7.0, 9.0);
+        assertThat(Saved.shares(Saved.list(folder, list, "unit ms, metric rtt")))
+                .containsOnlyKeys(7000.0, 9.0);
+        assertThat(Saved.links(Saved.matrix(folder, "from,to,delay,unit¶a,b,7000,us", "ms", 2), 2))
+                .containsExactly(7.0, 7.0);
     }
 }
