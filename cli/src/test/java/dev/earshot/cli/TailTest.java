@@ -274,4 +274,17 @@ class TailTest {
             assertThat(millis(winner, goal + "/estimate")).isLessThan(1.05 * best);
         }
     }
+
+    @Test
+    void shards_with_misread_delay_files_merge_and_compare_but_a_new_study_says_what_to_do() throws IOException {
+        for (String file : List.of("mixed.csv", "pings.txt", "upper.csv", "units.csv")) {
+            Files.copy(RELEASES.resolve("0.5.0/shards/misread/" + file), folder.resolve(file));
+        }
+
+        assertThat(merged("0.5.0/shards/misread").err()).contains("7 to 900 ms; read as before 0.6.0");
+        assertThat(folder.resolve("o/report.html")).content().contains("mixed.csv");
+        assertThat(ran(folder, "experiment compare o o").out()).contains("settings=4 regressions=0");
+        assertThat(ran(folder, "experiment" + STEADY + " --set rules=0.5 --set delay=measured(mixed.csv,ms)").err())
+                .contains("add the option 'metric NAME'");
+    }
 }

@@ -117,8 +117,9 @@ public final class ExperimentCommand extends Question implements Shardable {
         Optional<Shards> shards = sharding.merged();
         List<SettingLine> entries =
                 shards.map(ExperimentShards::entries).orElseGet(() -> ExperimentInput.entries(console, file, settings));
-        Experiment experiment = ExperimentInput.read(
-                console, classPath, shards.isPresent() ? FormerDefaults.under(FormerDefaults.ALL, entries) : entries);
+        Experiment experiment = shards.isPresent()
+                ? ExperimentInput.stored(console, classPath, entries)
+                : ExperimentInput.read(console, classPath, entries);
         SettingOptions.noteFilesRead(console, experiment);
 
         Path relative = folder != null

@@ -8,6 +8,7 @@ import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.FormerDefaults;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Models;
 import dev.earshot.runtime.experiment.SettingLine;
@@ -43,9 +44,22 @@ final class ExperimentInput {
     }
 
     static Experiment read(Console console, ClassPathOption classPath, List<SettingLine> entries) {
+        return read(console, classPath, entries, false);
+    }
+
+    /** The experiment of shards. Those from before 0.6.0 name no rules. */
+    static Experiment stored(Console console, ClassPathOption classPath, List<SettingLine> entries) {
+        boolean former = entries.stream().noneMatch(entry -> entry.key().equals(Key.RULES.word()));
+        return read(console, classPath, FormerDefaults.under(FormerDefaults.ALL, entries), former);
+    }
+
+    private static Experiment read(
+            Console console, ClassPathOption classPath, List<SettingLine> entries, boolean former) {
         ClassPath classes = classPath.get(console);
         Experiment experiment = Experiment.of(
-                entries, (text, n) -> protocol(text, n, classes), new Models(classes.loader(), console.directory()));
+                entries,
+                (text, n) -> protocol(text, n, classes),
+                new Models(classes.loader(), console.directory(), former));
         experiment
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(

@@ -49,9 +49,14 @@ public final class Models {
      * @param directory the base of relative file paths
      */
     public Models(ClassLoader classes, Path directory) {
+        this(classes, directory, false);
+    }
+
+    /** The same; {@code former} reads delay files as 0.5.0 did, to repeat its runs. */
+    public Models(ClassLoader classes, Path directory, boolean former) {
         this.classes = classes;
         this.directory = directory;
-        this.files = new DelayFiles(directory);
+        this.files = new DelayFiles(directory, former);
     }
 
     /** Where classes are looked for. */
@@ -96,7 +101,7 @@ public final class Models {
 
     /** The same classes and folder, with no file read yet. */
     Models afresh() {
-        return new Models(classes, directory);
+        return new Models(classes, directory, files.former);
     }
 
     /** What was read from each file that a parsed text names, for a group of n. */

@@ -59,7 +59,12 @@ public final class DelayFile {
 
     /** Checks the options and the limits, and reads no delay yet. */
     public static DelayFile open(String text, Path directory) {
-        Options options = Options.of(text);
+        return open(text, directory, false);
+    }
+
+    /** The same; {@code former} reads it as 0.5.0 did, even where that was wrong. */
+    public static DelayFile open(String text, Path directory, boolean former) {
+        Options options = Options.of(text, former);
         Path path = UserPaths.resolve(directory, options.file());
         if (!Files.exists(path)) {
             throw new IllegalArgumentException(

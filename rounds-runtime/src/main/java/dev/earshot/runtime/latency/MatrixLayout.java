@@ -302,7 +302,7 @@ final class MatrixLayout {
         // the last column of a lower triangle is empty if the diagonal is
         boolean emptyColumn = size - columns == rows.size() - 1 && numbers(rows.get(0)) == 0;
         width = size - columns + (emptyColumn ? 1 : 0);
-        if (options.size().isEmpty()) {
+        if (options.size().isEmpty() && !options.former) {
             completeLowerTriangle(columns);
             completeUpperTriangle(columns);
         }
@@ -354,7 +354,9 @@ final class MatrixLayout {
             header = Stream.concat(Stream.of(header.get(0)), labels.stream()).toList();
         } else if (!labels.isEmpty()
                 || !(header.isEmpty()
-                        ? gap == 1 || (margin > 0 && noDiagonal) || IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i - 1, i))
+                        ? gap == 1
+                                || (margin > 0 && noDiagonal)
+                                || IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i - 1, i))
                         : header.stream().filter(this::isName).count() == size + 1)) {
             return;
         }

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.latency;
 
+import dev.earshot.runtime.notation.Spelling;
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.table.Row;
-import dev.earshot.runtime.notation.Spelling;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +38,12 @@ final class Metrics {
 
     Metrics(Columns columns, int delays, Options options) {
         this.columns = columns;
-        this.wanted = options.metric();
+        this.wanted = options.former ? Optional.of("all") : options.metric();
         this.delays = delays;
         this.units = IntStream.range(0, columns.width())
-                .filter(column -> !options.isUnitForced() && Names.words(columns.name(column)).matches("units?"))
+                .filter(column -> !options.former
+                        && !options.isUnitForced()
+                        && Names.words(columns.name(column)).matches("units?"))
                 .findFirst();
         IntStream.range(0, columns.width())
                 .filter(column -> column != delays && !columns.numeric().contains(column))
@@ -97,8 +99,15 @@ final class Metrics {
         long rest = names.stream().filter(OTHER.asPredicate()).count();
         boolean mixed = (times > 0 && (rest > 0 || times < seen.size())) || 2 * rest >= seen.size();
         return HEADER.matcher(header).matches()
-                || (taken > seen.size() && seen.size() < MAX_LABELS && names.size() > 1 && KEY_AND_VALUE.matcher(header + "," + Names.words(columns.name(delays))).matches())
-                || (mixed && !ColumnChoice.namesDelays(columns.name(delays)) && !PLACE.matcher(header).matches());
+                || (taken > seen.size()
+                        && seen.size() < MAX_LABELS
+                        && names.size() > 1
+                        && KEY_AND_VALUE
+                                .matcher(header + "," + Names.words(columns.name(delays)))
+                                .matches())
+                || (mixed
+                        && !ColumnChoice.namesDelays(columns.name(delays))
+                        && !PLACE.matcher(header).matches());
     }
 
     /** What the summary of the file says about the rows that were not admitted. */

@@ -71,19 +71,23 @@ final class Options {
     private final String file;
     private final Map<Name, String> values = new EnumMap<>(Name.class);
 
-    private Options(String form, String file) {
+    /** Whether to repeat the misreadings of 0.5.0, on which its stored runs rest. */
+    final boolean former;
+
+    private Options(String form, String file, boolean former) {
+        this.former = former;
         this.matrix = form.equals("matrix");
         this.trace = form.equals("trace");
         this.file = file;
     }
 
-    static Options of(String text) {
+    static Options of(String text, boolean former) {
         NamedValues call = NamedValues.of(text);
         Matcher quoted = QUOTED_FILE.matcher(
                 text.substring(text.indexOf('(') + 1, text.lastIndexOf(')')).strip());
         boolean isQuoted = quoted.matches();
         Options options = new Options(
-                call.name(), isQuoted ? quoted.group(2) : call.values().get(0));
+                call.name(), isQuoted ? quoted.group(2) : call.values().get(0), former);
         List<String> rest = new ArrayList<>();
         if (!isQuoted) {
             rest.addAll(call.values().subList(1, call.values().size()));
