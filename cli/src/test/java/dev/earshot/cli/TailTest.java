@@ -46,7 +46,7 @@ class TailTest {
 
     @Test
     void a_long_timeout_shows_in_the_tail_and_the_ranking_and_the_rows_agree() throws IOException {
-        JsonNode slow = cell(LOSSY + " --set timeout=5s,20ms --set rules=0.5 --set rows=instances --out o");
+        JsonNode slow = cell(LOSSY + " --set timeout=5s,20ms --set seed=1 --set rows=instances --out o");
 
         double[] rows = Files.readAllLines(folder.resolve("o/instances.csv")).stream()
                 .filter(row -> row.startsWith("0,"))
@@ -284,7 +284,8 @@ class TailTest {
         assertThat(merged("0.5.0/shards/misread").err()).contains("7 to 900 ms; read as before 0.6.0");
         assertThat(folder.resolve("o/report.html")).content().contains("mixed.csv");
         assertThat(ran(folder, "experiment compare o o").out()).contains("settings=4 regressions=0");
-        assertThat(ran(folder, "experiment" + STEADY + " --set rules=0.5 --set delay=measured(mixed.csv,ms)").err())
+        assertThat(ran(folder, "experiment" + STEADY + " --set rules=0.5 --set delay=measured(mixed.csv,ms)")
+                        .err())
                 .contains("add the option 'metric NAME'");
     }
 }
