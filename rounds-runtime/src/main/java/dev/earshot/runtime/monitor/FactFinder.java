@@ -7,7 +7,6 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.StateClaim;
@@ -23,12 +22,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Checks the assumptions, and optionally other predicates, on each round of a lock-step run as it proceeds. */
 final class FactFinder<P extends RoundProcess<?, ?>> {
     /** Those of {@link PredicateNames} that are of interest whatever the algorithm. */
     private static final List<String> GENERAL =
             List.of("non-empty", "no-split", "majority", "more-than(2/3)", "non-empty-kernel", "uniform", "complete");
+
+    /** Made once, since a study asks for them in every instance. They read no field of a process. */
+    private static final Map<String, StateClaim<?>> MADE = new ConcurrentHashMap<>();
 
     private final Protocol<P> protocol;
     private final int n;
@@ -56,8 +59,10 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
         for (int kind = 0; kind < kinds; kind++) {
             Map<String, StateClaim<P>> claims = new LinkedHashMap<>();
             for (String name : GENERAL) {
-                RoundPredicate<P> predicate = PredicateNames.predicate(name);
-                claims.put(name, predicate.claim());
+                @SuppressWarnings("unchecked")
+                StateClaim<P> claim = (StateClaim<P>) MADE.computeIfAbsent(
+                        name, it -> PredicateNames.predicate(it).claim());
+                claims.put(name, claim);
             }
             claims.put(RunFacts.COORDINATOR, FactFinder::isCoordinatorHeard);
             int round = kind;
