@@ -356,7 +356,7 @@ final class MatrixLayout {
                 || !(header.isEmpty()
                         ? gap == 1
                                 || (margin > 0 && noDiagonal)
-                                || IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i - 1, i))
+                                || (size > 1 && IntStream.range(1, size).allMatch(i -> edge(i) > delay(i - 1, i)))
                         : header.stream().filter(this::isName).count() == size + 1)) {
             return;
         }

@@ -75,6 +75,8 @@ class NothingMisreadTest {
     void a_diagonal_is_not_taken_for_links() {
         assertThat(Saved.links(Saved.matrix(folder, ",1,7,8¶,,1,9¶,,,1", "ms", 3), 3))
                 .isEqualTo(Saved.numbers("7 8 7 9 8 9"));
+        assertThat(Saved.links(Saved.matrix(folder, "2,1,8¶,2,9¶,,2", "ms", 3), 3))
+                .isEqualTo(Saved.numbers("1 8 1 9 8 9"));
         assertThatThrownBy(() -> Saved.matrix(folder, "1¶7,1¶8,9,1", "ms", 3))
                 .hasMessage(
                         "d:1 has 1 number; there is one for each of p0 to p2; if this is a triangle, write 0 on its diagonal");
