@@ -294,6 +294,7 @@ class ExperimentTest {
         assertThat(worse.exit()).isEqualTo(1);
         assertThat(worse.out())
                 .contains("slower  all   median run 20 ms -> 32 ms   ratio 1.600, shift 12 ms, delta 1.00, p 0.00")
+                .contains("slower: median over runs 20 ms -> median over runs 32 ms\n")
                 .endsWith("RESULT settings=1 regressions=1 only_first=0 only_second=0 undecided=0\n");
         assertThat(Ran.in(folder, "experiment", "compare", "b", "a", "--ignore", "delay")
                         .exit())
@@ -303,6 +304,6 @@ class ExperimentTest {
                 .isZero();
         assertThat(Ran.in(folder, "experiment", "compare", "a", "b").err())
                 .isEqualTo("error: the two folders have no setting in common; keys that may differ are named with"
-                        + " --ignore\n");
+                        + " --ignore delay\n");
     }
 }

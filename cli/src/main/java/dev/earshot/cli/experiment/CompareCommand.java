@@ -99,8 +99,12 @@ final class CompareCommand extends Question {
             throw new InputException(e.getMessage(), e);
         }
         if (comparison.settings().isEmpty()) {
-            throw new InputException(
-                    "the two folders have no setting in common; keys that may differ are named with" + " --ignore");
+            throw new InputException("the two folders have no setting in common; keys that may differ are named with"
+                    + " --ignore"
+                    + Comparison.differing(console.resolve(first), console.resolve(second)).stream()
+                            .map(Key::word)
+                            .collect(Collectors.joining(" --ignore ", " ", ""))
+                            .stripTrailing());
         }
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);
         Map<Compared, Contrast> open = comparison.undecided(threshold);
@@ -191,17 +195,17 @@ final class CompareCommand extends Question {
                                     && it.getValue().verdict(threshold) == Verdict.CANNOT_TELL))
                     .map(it -> name(it.getKey()) + " " + it.getValue().text())
                     .collect(Collectors.joining(", "));
-            text.append("          " + verdict(one, worse, open).words() + ": ratio of " + shown
+            boolean byRatio = criteria.isEmpty() || criteria.stream().anyMatch(ratios::containsKey);
+            text.append("          " + verdict(one, worse, open).words()
+                    + (byRatio ? ":" : " by the figures below;") + " ratio of " + shown
                     + (open.containsKey(one) ? "; " + open.get(one).remedy(threshold) : "") + "\n");
-            criteria.stream()
-                    .filter(criterion -> criterion != Criterion.MEDIAN)
-                    .forEach(criterion -> text.append("          ")
-                            .append(criterion.words())
-                            .append(": ")
-                            .append(figure(one.first(), criterion))
-                            .append(" -> ")
-                            .append(figure(one.second(), criterion))
-                            .append('\n'));
+            criteria.forEach(criterion -> text.append("          ")
+                    .append(criterion.words())
+                    .append(": ")
+                    .append(figure(one.first(), criterion))
+                    .append(" -> ")
+                    .append(figure(one.second(), criterion))
+                    .append('\n'));
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();
@@ -263,7 +267,7 @@ final class CompareCommand extends Question {
 
     private static String figure(ComparedRuns sample, Criterion criterion) {
         return switch (criterion) {
-            case MEDIAN -> millis(sample.median());
+            case MEDIAN -> "median over runs " + millis(sample.median());
             case TAIL -> "p90 over runs " + millis(sample.tail());
             case TAIL_WITHIN -> "p99 within a run " + millis(sample.tailWithin());
             case MEAN, P50, P90, P99, P999 ->

@@ -18,6 +18,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,6 +100,19 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
             }
         });
         return new Comparison(settings, a.size() - settings.size(), b.size() - settings.size());
+    }
+
+    /** The keys of which two folders have no value in common. */
+    public static List<Key> differing(Path first, Path second) {
+        Set<List<String>> a = samples(first, Set.of()).keySet();
+        Set<List<String>> b = samples(second, Set.of()).keySet();
+        return Stream.of(Key.values())
+                .filter(key -> !a.isEmpty() && !b.isEmpty() && Collections.disjoint(values(a, key), values(b, key)))
+                .toList();
+    }
+
+    private static Set<String> values(Set<List<String>> settings, Key key) {
+        return settings.stream().map(texts -> texts.get(key.ordinal())).collect(Collectors.toSet());
     }
 
     /**
