@@ -170,8 +170,8 @@ final class TuneAnswer {
                 .sorted(Comparator.comparingLong(it -> it.runsNeeded(within).orElse(Long.MAX_VALUE)))
                 .skip(open.size() / 2)
                 .findFirst()
-                .ifPresent(ratio ->
-                        lines.add("cannot tell: " + stretches(result, open) + "; for most, " + ratio.remedy(within)));
+                .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
+                        + " is as good too; for most, " + ratio.remedy(within)));
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");
         }

@@ -129,7 +129,10 @@ final class TuneCommand extends Question {
                                 statistic,
                                 within,
                                 threads == null ? Runtime.getRuntime().availableProcessors() : threads,
-                                () -> bar.at(done.incrementAndGet(), (long) budget * grid.size(), "runs"))
+                                () -> {
+                                    bar.at(done.incrementAndGet(), (long) budget * grid.size(), "runs at most");
+                                    bar.still();
+                                })
                         .search(budget, whole.seed());
                 answer.add(fixed, result, ExperimentCommand.kept(classPath, console, result.summary()));
                 if (result.summary().broken().isPresent()) {
