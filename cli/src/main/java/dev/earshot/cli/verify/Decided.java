@@ -163,7 +163,8 @@ public final class Decided implements AutoCloseable {
                         // the lemmas may exclude its state
                         .filter(any -> !inferred.hasLemmas())
                         .map(it -> "without inference " + it.verdict().strength() + "   " + it.name() + "   "
-                                + it.where() + "\n" + RunTable.of(((Verdict.NotInductive) it.verdict()).step()))
+                                + it.where() + "\n" + RunTable.of(((Verdict.NotInductive) it.verdict()).step())
+                                + "  this step may start in a state that no run reaches, so it need not be a fault\n")
                         .orElse("")
                 + "  next: state the algorithm's main invariant, so that less has to be inferred;"
                 + " --no-infer explains each open claim\n";

@@ -71,7 +71,9 @@ class DecidedTest {
     void inference_without_a_lemma_leaves_a_counterexample_to_induction() {
         assertThat(interrupted(
                         spec -> spec.property("claimed", g -> g.phase() < 900), verifier -> verifier.inferring(true)))
-                .contains("without inference NOT INDUCTIVE n=1   at the start of Vote: claimed");
+                .contains(
+                        "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed",
+                        "a state that no run reaches");
     }
 
     @Test
