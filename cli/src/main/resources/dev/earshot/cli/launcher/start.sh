@@ -85,7 +85,9 @@ use_class_archive() {
   outdated "$1" || return 0
   writable || archive=${XDG_CACHE_HOME:-${HOME:-$2}/.cache}/earshot/cds/$name
   outdated "$1" || return 0
-  { writable && dump_classes "$1"; } || archive=
+  writable || { archive=; return 0; }
+  [ ! -t 2 ] || echo 'earshot: writing a class archive, once, so that later starts are quicker' >&2
+  dump_classes "$1" || archive=
 }
 
 outdated() {
