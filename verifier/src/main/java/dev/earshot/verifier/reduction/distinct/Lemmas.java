@@ -37,6 +37,9 @@ public final class Lemmas {
     /** Up to which number values are told apart one by one. */
     private static final int FEW = 3;
 
+    /** Of more sets than these, each is paired only with the empty one: no budget counts the making of a way. */
+    private static final int MOST_PAIRED = 12;
+
     private static final Set<Role> OF_STATES = Set.of(Role.STATE, Role.INITIAL, Role.ENVIRONMENT);
 
     private final List<Term> processes;
@@ -184,7 +187,8 @@ public final class Lemmas {
         List<Counted> sets = sets();
         List<Way> ways = new ArrayList<>();
         for (int i = 0; i < sets.size(); i++) {
-            for (int j = 0; j < sets.size(); j++) {
+            int partners = i == 0 || sets.size() <= MOST_PAIRED ? sets.size() : 1;
+            for (int j = 0; j < partners; j++) {
                 if (i != j && sets.get(i) != Counted.NOBODY) {
                     ways.add(bySenders(values, field, sets.get(i), sets.get(j), k));
                 }

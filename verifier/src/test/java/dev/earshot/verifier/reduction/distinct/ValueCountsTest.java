@@ -125,6 +125,19 @@ class ValueCountsTest {
         assertThat(kinds).containsExactly("bounding", "comparing", "giving", "naming", "setting");
     }
 
+    private List<Lemmas.Way> waysAbout(int processes) {
+        List<Term> about = IntStream.range(0, processes)
+                .mapToObj(i -> apply(Function.of("process" + i, List.of(), Sort.PID, Role.SKOLEM)))
+                .toList();
+        return counts.lemmas(sequent, about).orElseThrow().ways();
+    }
+
+    @Test
+    void the_ways_grow_only_linearly_with_many_sets_and_use_each_of_them() {
+        assertThat(waysAbout(30).size()).isLessThanOrEqualTo(2 * waysAbout(15).size());
+        assertThat(waysAbout(30)).anyMatch(way -> way.name().contains("process29"));
+    }
+
     /** The mutants are the same lemmas, said of a number that is too large or too small. */
     @Test
     void every_lemma_is_caught_if_it_is_off_by_one() {
