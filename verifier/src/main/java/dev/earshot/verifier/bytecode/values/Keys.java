@@ -193,7 +193,7 @@ public final class Keys {
             parts.put(
                     own,
                     masks ? Terms.ite(guard, atom.term(), absent(atom.term().sort())) : atom.term());
-        } else if (datum instanceof Datum.Product product) {
+        } else if (datum instanceof Datum.Product product && product.type() != Map.Entry.class) {
             String own = path + "/" + product.type().getName();
             parts.put(own + "?", guard);
             for (int i = 0; i < product.components().size(); i++) {
