@@ -167,6 +167,13 @@ class ExperimentTest {
     }
 
     @Test
+    void the_page_says_in_words_that_no_good_phase_began() throws IOException {
+        Ran.in(folder, quick("--set", "crash=p0 + p1", "--set", "limit=1s", "--out", "out"));
+
+        assertThat(folder.resolve("out/report.html")).content().contains("none in the median instance");
+    }
+
+    @Test
     void a_comparison_of_a_few_runs_tells_nothing() {
         Ran.in(folder, quick("--set", "repetitions=3", "--out", "a"));
         Ran.in(folder, quick("--set", "repetitions=3", "--set", "delay=8ms", "--out", "b"));

@@ -277,7 +277,7 @@ final class ReportPage {
         paragraph(
                 "The safety claims of an algorithm speak of instances that kept its assumptions in every round, and its"
                         + " termination of those in which a good phase was seen. Whether they are proved for every number of"
-                        + " processes is what earshot verify answers.",
+                        + " processes is what earshot verify answers. An instance can decide without a good phase.",
                 "muted");
         open(
                 "setting",
@@ -301,7 +301,11 @@ final class ReportPage {
                             ? "none stated"
                             : spec.terminations().get(0).name(),
                     setting.good().map(ReportPage::percent).orElse(""),
-                    estimate(setting, Metric.UNTIL_GOOD),
+                    setting.quantile(Metric.UNTIL_GOOD, 0.5)
+                            .map(it -> Double.isInfinite(it.estimate())
+                                    ? "none in the median instance"
+                                    : number(it.estimate()))
+                            .orElse(""),
                     estimate(setting, Metric.HEARD),
                     estimate(setting, Metric.KERNEL));
         }
