@@ -51,6 +51,11 @@ public final class CatchUp {
     /** When each peer that owes an answer was asked, or has last sent a result. */
     private final Map<Integer, Long> answering = new TreeMap<>();
 
+    /** The instances that had ended here at the last sample, and at the one before. */
+    private InstanceSet endedLately = InstanceSet.exact();
+
+    private InstanceSet endedLongAgo = InstanceSet.exact();
+    private long nextSample = Long.MIN_VALUE;
     private boolean asks;
     private long nextQuestion = Long.MIN_VALUE;
     private long waitingSince;
@@ -115,6 +120,11 @@ public final class CatchUp {
         runsAsked = history.coarsen();
         history.stalled = undecided(
                 it -> now - it.since > STALLED && history.machine.get().isDeserted(it.name.instance()));
+        if (!tells && now >= nextSample) {
+            nextSample = now + STALLED;
+            endedLongAgo = endedLately;
+            endedLately = history.known.without(undecided(it -> true));
+        }
         history.revision++;
         // a question that overtakes an answer would queue the same results again
         answering.values().removeIf(since -> now - since >= SECOND);
@@ -147,7 +157,7 @@ public final class CatchUp {
                 boolean later = left-- <= 0 || undecided.get(new Name(0, instance)) != null;
                 if (tells
                         ? later || host.send(to, new Recap.Result(instance, result.getValue()))
-                        : machine.machine(instance).isPresent()) {
+                        : awaitsLatecomer(instance)) {
                     held.add(instance, instance);
                 }
             }
@@ -155,6 +165,11 @@ public final class CatchUp {
         InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
         host.send(
                 to, new Recap.Answer(held.coarsen(MOST_ANSWERED_RUNS), forgotten, history.barred, machine.usedUpTo()));
+    }
+
+    /** An instance whose result cannot be told may linger for ever, so a peer gets a limited time to take part. */
+    private boolean awaitsLatecomer(long instance) {
+        return history.machine.get().machine(instance).isPresent() && !endedLongAgo.contains(instance, instance);
     }
 
     private boolean awaitsAnswer(PidSet suspected, long now) {
@@ -189,6 +204,10 @@ public final class CatchUp {
         }
         unused = unused.without(barredAtMajority());
         history.doubted = unheld.without(unused);
+        if (!tells) {
+            // a peer that still runs such an instance may never finish, and could not tell its result
+            answers.values().forEach(answer -> history.doubted.addAll(missing.and(answer.forgotten())));
+        }
         if (answers.size() == peers.size()) {
             history.known.addAll(history.doubted);
         }

@@ -13,6 +13,8 @@ import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Stamp;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyCounting;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
@@ -102,6 +104,44 @@ class CatchUpTest {
         group.run(3000);
         assertThat(group.lostAt(2)).hasToString("none");
         assertThat(group.get(2).results()).hasSize(1);
+    }
+
+    /** Each process has a result of its own after one round, whomever it hears. */
+    private void startWithoutAgreement() {
+        group = new Machines();
+        group.blueprint = new Blueprint<>(
+                "test", 3, 1, Protocol.of(() -> new ToyCounting(ToyCounting.Place.NOWHERE)), Integer.class, false);
+        group.mostInstances = 256;
+        group.results = 16_384;
+        group.start(0, 1, 2);
+        group.get(2).learnMissedResults();
+    }
+
+    @Test
+    void a_result_that_cannot_be_told_is_lost_unless_the_member_soon_takes_part() {
+        startWithoutAgreement();
+        group.propose(0, 0, 1, 7);
+        group.propose(0, 0, 2, 7);
+        group.run(9000);
+        assertThat(group.get(0).results()).hasSize(2);
+        assertThat(group.lostAt(2)).hasToString("none");
+
+        group.propose(2, 0, 1, 7);
+        group.run(30_000);
+        assertThat(group.lostAt(2)).hasToString("2");
+    }
+
+    @Test
+    void a_peer_that_stays_undecided_does_not_hide_a_result_that_cannot_be_told() {
+        PidSet peers = PidSet.all(2);
+        var open = new OpenInstances<>(3, 8, new Orphans(peers, 0), any -> null, 0);
+        var catchUp = new CatchUp(peers, false, group.get(2).history().orElseThrow(), open, null);
+        InstanceSet none = InstanceSet.exact();
+        catchUp.receive(0, new Recap.Answer(none, InstanceSet.upTo(1), none, 0));
+        catchUp.receive(1, new Recap.Answer(InstanceSet.upTo(2), none, none, 0));
+        catchUp.tick(peers, 0);
+
+        assertThat(group.lostAt(2)).hasToString("up to 1");
     }
 
     private void leaveOnlyAtP1(int instances) {

@@ -45,6 +45,7 @@ final class Machines {
     Runnable afterOutcome = () -> {};
     ObjIntConsumer<Reply> outcomes = (reply, p) -> {};
     Runnable afterSync = () -> {};
+    Blueprint<?> blueprint = BLUEPRINT;
     int mostInstances = 8;
     int results = 64;
     boolean sharesInputs;
@@ -54,13 +55,13 @@ final class Machines {
 
     long now;
 
-    private final Map<Integer, NodeMachine<ToyLastVoting<Integer>>> up = new TreeMap<>();
+    private final Map<Integer, NodeMachine<?>> up = new TreeMap<>();
     private final long[] due = new long[3];
     private final Deque<Mail> network = new ArrayDeque<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
-    NodeMachine<ToyLastVoting<Integer>> get(int p) {
-        NodeMachine<ToyLastVoting<Integer>> machine = up.get(p);
+    NodeMachine<?> get(int p) {
+        NodeMachine<?> machine = up.get(p);
         if (machine == null) {
             throw new AssertionError("p" + p + " is down: " + refusals);
         }
@@ -84,8 +85,8 @@ final class Machines {
                     1 << 15,
                     joining,
                     sharesInputs);
-            NodeMachine<ToyLastVoting<Integer>> machine =
-                    new NodeMachine<>(BLUEPRINT.speaking(version), settings, disks[p], random, ports(p), null);
+            NodeMachine<?> machine =
+                    new NodeMachine<>(blueprint.speaking(version), settings, disks[p], random, ports(p), null);
             machine.start();
             up.put(p, machine);
             due[p] = now;
@@ -187,7 +188,7 @@ final class Machines {
     List<Reply> propose(int p, int group, long instance, int value) {
         List<Reply> replies = new ArrayList<>();
         get(p).begin();
-        get(p).request(BLUEPRINT.wire().input(p, group, instance, value), replies::add);
+        get(p).request(blueprint.wire().input(p, group, instance, value), replies::add);
         due[p] = now;
         return replies;
     }
