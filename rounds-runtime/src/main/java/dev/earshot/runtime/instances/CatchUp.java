@@ -42,6 +42,7 @@ public final class CatchUp {
 
     private final PidSet peers;
     private final boolean tells;
+    private final boolean needsMajority;
     private final History history;
     private final OpenInstances<?> undecided;
     private final Host host;
@@ -62,10 +63,20 @@ public final class CatchUp {
     private int runsAsked;
     private int learned;
 
-    /** @param tells whether the result of one process stands for all */
-    public CatchUp(PidSet peers, boolean tells, History history, OpenInstances<?> undecided, Host host) {
+    /**
+     * @param tells whether the result of one process stands for all
+     * @param needsMajority false if each side of a partition may go on deciding
+     */
+    public CatchUp(
+            PidSet peers,
+            boolean tells,
+            boolean needsMajority,
+            History history,
+            OpenInstances<?> undecided,
+            Host host) {
         this.peers = peers;
         this.tells = tells;
+        this.needsMajority = needsMajority;
         this.history = history;
         this.undecided = undecided;
         this.host = host;
@@ -179,9 +190,10 @@ public final class CatchUp {
                         .anyMatch(it -> host.wire(it.index()) == 0 || host.wire(it.index()) >= Recap.SINCE);
     }
 
-    /** The instances from which some peers are barred who, with the silent ones, are a majority. */
-    private InstanceSet barredAtMajority() {
-        InstanceSet[] atMoreThan = new InstanceSet[Math.max(1, answers.size() - (peers.size() - 2) / 2)];
+    /** The instances from which some peers are barred who, with the silent ones, are enough to decide. */
+    private InstanceSet barredAtQuorum() {
+        int fewest = needsMajority ? Math.max(1, answers.size() - (peers.size() - 2) / 2) : 1;
+        InstanceSet[] atMoreThan = new InstanceSet[fewest];
         Arrays.setAll(atMoreThan, count -> InstanceSet.exact());
         for (Recap.Answer answer : answers.values()) {
             for (int count = atMoreThan.length - 1; count >= 0; count--) {
@@ -191,7 +203,7 @@ public final class CatchUp {
         return atMoreThan[atMoreThan.length - 1];
     }
 
-    /** An instance that no peer holds is lost if one has forgotten it, or a majority may have. */
+    /** An instance that no peer holds is lost if one has forgotten it, or a quorum may have. */
     private void settle() {
         InstanceSet missing = history.missing();
         InstanceSet unheld = missing;
@@ -202,7 +214,7 @@ public final class CatchUp {
             unused = unused.without(answer.held()).without(answer.forgotten());
             floor = Math.min(floor, answer.floor());
         }
-        unused = unused.without(barredAtMajority());
+        unused = unused.without(barredAtQuorum());
         history.doubted = unheld.without(unused);
         if (!tells) {
             // a peer that still runs such an instance may never finish, and could not tell its result
@@ -211,7 +223,7 @@ public final class CatchUp {
         if (answers.size() == peers.size()) {
             history.known.addAll(history.doubted);
         }
-        if (2 * answers.size() >= peers.size()) {
+        if (needsMajority ? 2 * answers.size() >= peers.size() : answers.size() == peers.size()) {
             InstanceSet open = history.missing().without(unused);
             history.checked = Math.max(history.checked, open.runs() == 0 ? floor : Math.min(floor, open.first(0) - 1));
         }

@@ -23,6 +23,7 @@ import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -102,8 +103,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
         this.orphans = new Orphans(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
         boolean tells = context.tells() && Regime.liars(blueprint.protocol, context.n()) == 0;
+        boolean needsMajority = context.tells() && blueprint.protocol.spec().synchrony() != Spec.Synchrony.SYNCHRONOUS;
         this.history = new History(() -> machine(0), share(count, settings.results()));
-        this.catchUp = new CatchUp(peers, tells, history, undecided, this);
+        this.catchUp = new CatchUp(peers, tells, needsMajority, history, undecided, this);
         if (settings.sharesInputs()) {
             catchUp.start();
         }

@@ -135,11 +135,43 @@ class CatchUpTest {
     void a_peer_that_stays_undecided_does_not_hide_a_result_that_cannot_be_told() {
         PidSet peers = PidSet.all(2);
         var open = new OpenInstances<>(3, 8, new Orphans(peers, 0), any -> null, 0);
-        var catchUp = new CatchUp(peers, false, group.get(2).history().orElseThrow(), open, null);
+        var catchUp = new CatchUp(peers, false, false, group.get(2).history().orElseThrow(), open, null);
         InstanceSet none = InstanceSet.exact();
         catchUp.receive(0, new Recap.Answer(none, InstanceSet.upTo(1), none, 0));
         catchUp.receive(1, new Recap.Answer(InstanceSet.upTo(2), none, none, 0));
         catchUp.tick(peers, 0);
+
+        assertThat(group.lostAt(2)).hasToString("up to 1");
+    }
+
+    @Test
+    void a_silent_peer_that_can_decide_alone_is_not_outvoted_on_unused_numbers() {
+        startWithoutAgreement();
+        group.lost = mail -> mail.from() == 0 || mail.to() == 0;
+        group.propose(0, 0, 1, 7);
+        group.run(3000);
+        for (int i = 1; i <= 4200; i++) {
+            group.propose(1, 0, 3L * i, 7);
+            group.propose(2, 0, 3L * i, 7);
+            group.run(1);
+        }
+        group.run(3000);
+        group.lost = mail -> false;
+        group.run(30_000);
+
+        assertThat(group.get(0).results()).hasSize(1);
+        assertThat(group.lostAt(2)).hasToString("up to 1");
+    }
+
+    @Test
+    void one_barred_peer_may_have_decided_if_it_can_decide_alone() {
+        startWithoutAgreement();
+        group.propose(0, 0, 1, 7);
+        group.run(3000);
+        assertThat(group.get(0).results()).hasSize(1);
+        group.loseJournal(0);
+        group.start(0);
+        group.run(3000);
 
         assertThat(group.lostAt(2)).hasToString("up to 1");
     }
@@ -240,7 +272,7 @@ class CatchUpTest {
         Machines fresh = sharing(64, 8);
         PidSet peers = PidSet.all(4);
         var open = new OpenInstances<>(5, 8, new Orphans(peers, 0), group -> null, 0);
-        var catchUp = new CatchUp(peers, true, fresh.get(2).history().orElseThrow(), open, null);
+        var catchUp = new CatchUp(peers, true, true, fresh.get(2).history().orElseThrow(), open, null);
         for (int p = 0; p < barred + unaware; p++) {
             InstanceSet none = InstanceSet.exact();
             catchUp.receive(p, new Recap.Answer(none, none, InstanceSet.upTo(p < barred ? 1 : 0), 0));
