@@ -142,8 +142,9 @@ final class Healer extends AbstractActorWithTimers {
         if (patience.isLate()) {
             ActorRef self = getSelf();
             locator.locate(peer.link, host -> self.tell(new Moved(host), ActorRef.noSender()));
-            peer.link.renew();
         }
+        // probes take Akka's current association, so their answers say nothing of an older one
+        peer.link.renew();
         if (!patience.isSilent() || !established.isEmpty() || ticks % SELDOM == 0) {
             probe(peer);
         }

@@ -12,7 +12,9 @@ import akka.io.Tcp;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.Association;
+import akka.remote.artery.AssociationRegistry;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.BindException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import scala.Option;
+import scala.concurrent.duration.Duration;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Real carriers behind proxies that drop silently. Each wait would be endless if the carrier did not heal. */
@@ -133,6 +137,24 @@ class HealingTest {
         });
         pair.start(1, "");
 
+        pair.awaitHeard();
+    }
+
+    @Test
+    @Tag("medium")
+    void frames_arrive_after_akka_has_replaced_an_association_between_two_probes() throws Exception {
+        prepare(false);
+        start("");
+        pair.awaitSteady(proxies.get(1));
+        Association old = transport().association(p1());
+        Field registry = ArteryTransport.class.getDeclaredField("associationRegistry");
+        registry.setAccessible(true);
+
+        long uid = old.associationState().uniqueRemoteAddress().get().uid();
+        old.quarantine("a test", Option.apply(uid), /* harmless= */ true);
+        ((AssociationRegistry) registry.get(transport())).removeUnusedQuarantined(Duration.fromNanos(-Long.MAX_VALUE));
+
+        assertThat(old.isRemovedAfterQuarantined()).isTrue();
         pair.awaitHeard();
     }
 
