@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.earshot</groupId>
     <artifactId>earshot</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>earshot-parent</artifactId>
   <packaging>pom</packaging>
