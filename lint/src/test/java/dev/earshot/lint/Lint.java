@@ -18,7 +18,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Error Prone and NullAway on the sources of a built tree that its {@code lint/exempt.txt} does not list. */
+/** Error Prone and NullAway on the sources of a built tree that its {@link #EXEMPT} does not list. */
 enum Lint {
     MAIN("main", "-Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR"),
     /** The algorithms in tests have members that only reflection and the reader of class files use. */
@@ -26,6 +26,8 @@ enum Lint {
             "test",
             "-Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF -Xep:UnusedVariable:OFF -Xep:UnusedMethod:OFF"
                     + " -Xep:UnusedNestedClass:OFF -Xep:ClassCanBeStatic:OFF");
+
+    static final String EXEMPT = "lint/exempt.txt";
 
     private static final String PLUGIN = "-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true"
             // javadoc checks its own tags, and knows @hidden on types
@@ -71,7 +73,7 @@ enum Lint {
 
     /** All modules are compiled in one go and on the class path, so without their descriptors. */
     List<Path> sources(Path root) throws IOException {
-        Set<Path> exempt = Set.copyOf(Files.readAllLines(root.resolve("lint/exempt.txt")).stream()
+        Set<Path> exempt = Set.copyOf(Files.readAllLines(root.resolve(EXEMPT)).stream()
                 .map(root::resolve)
                 .toList());
         List<Path> sources = new ArrayList<>();

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,12 +44,23 @@ class LintTest {
     }
 
     @Test
-    void the_list_of_exempt_files_does_not_change() throws Exception {
-        String list = String.join("\n", Files.readAllLines(ROOT.resolve("lint/exempt.txt")));
-
-        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(list.getBytes(UTF_8))))
+    void no_file_is_added_to_the_exempt_ones() throws Exception {
+        assertThat(fingerprint(Files.readAllLines(ROOT.resolve(Lint.EXEMPT))))
                 .as("mend the findings in a new file instead of making it exempt")
-                .isEqualTo("365bcb6195af1a93d40a4c5d32a963cd0a0a4bdabebae1cb9e301d538c14095a");
+                .isEqualTo("1ed0ef4b8c9b2756a15299aab15e0246d1e04c27fa55d5027f028647e1b0ac63");
+    }
+
+    @Test
+    void an_exempt_file_may_move_but_not_be_joined_or_replaced_by_another() throws Exception {
+        String exempt = fingerprint(List.of("a/src/main/java/a/A.java", "b/src/main/java/b/B.java"));
+
+        assertThat(fingerprint(List.of("b/src/main/java/b/B.java", "c/d/src/main/java/c/A.java")))
+                .isEqualTo(exempt);
+        assertThat(List.of(
+                        fingerprint(List.of("a/src/main/java/a/A.java", "b/src/main/java/b/B.java", "b/src/main/java/b/A.java")),
+                        fingerprint(List.of("a/src/main/java/a/A.java", "b/src/main/java/b/C.java")),
+                        fingerprint(List.of("a/src/main/java/a/A.java", "b/src/test/java/b/B.java"))))
+                .doesNotContain(exempt);
     }
 
     @Test
@@ -80,10 +94,19 @@ class LintTest {
                 .contains("[DefaultCharset]");
     }
 
+    /** A hash of the files' names, and of whether each is main code or a test. Modules and packages are left out. */
+    private static String fingerprint(List<String> paths) throws NoSuchAlgorithmException {
+        String names = paths.stream()
+                .map(path -> path.replaceFirst(".*/src/(\\w+)/.*/", "$1/"))
+                .sorted()
+                .collect(Collectors.joining("\n"));
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(names.getBytes(UTF_8)));
+    }
+
     private void plant(String folder, String type, String text) throws IOException {
         Path sources = Files.createDirectories(planted.resolve("lint/src/" + folder + "/java/planted"));
         Files.writeString(sources.resolve(type + ".java"), "package planted; " + text);
         Files.writeString(planted.resolve("lint/pom.xml"), "");
-        Files.writeString(planted.resolve("lint/exempt.txt"), "lint/src/main/java/planted/Old.java\n");
+        Files.writeString(planted.resolve(Lint.EXEMPT), "lint/src/main/java/planted/Old.java\n");
     }
 }
