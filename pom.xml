@@ -33,6 +33,7 @@
     <module>databind</module>
     <module>verifier</module>
     <module>protocols</module>
+    <module>experiments</module>
     <module>replicated-log</module>
     <module>cli</module>
     <module>maven-plugin</module>
@@ -171,7 +172,7 @@
         <version>3.12.0</version>
         <configuration>
           <!-- the plugin takes the packages of qualified exports for API -->
-          <excludePackageNames>*.specs.account:*.specs.diagram:*.specs.loading:*.specs.parameters:*.specs.parts:*.specs.types:*.specs.values:*.runtime.experiment:*.runtime.experiment.file:*.runtime.experiment.processes:*.runtime.experiment.report:*.runtime.experiment.run:*.runtime.experiment.tune:*.runtime.identity:*.runtime.latency:*.runtime.stall:*.runtime.statistics:*.runtime.text:*.runtime.worker:*.verifier.bytecode.order:*.verifier.inference:*.verifier.launch:*.verifier.variation:*.log.data:*.log.message:*.log.ports:*.log.replica:*.log.session:*.log.slot:*.log.store</excludePackageNames>
+          <excludePackageNames>*.specs.account:*.specs.diagram:*.specs.loading:*.specs.parameters:*.specs.parts:*.specs.types:*.specs.values:*.runtime.identity:*.runtime.progress:*.runtime.text:*.verifier.bytecode.order:*.verifier.inference:*.verifier.launch:*.verifier.variation:*.log.data:*.log.message:*.log.ports:*.log.replica:*.log.session:*.log.slot:*.log.store</excludePackageNames>
           <doclint>all,-missing</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>

@@ -18,15 +18,12 @@
     <dependency>
       <groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId>
       <exclusions>
-        <exclusion><groupId>de.siegmar</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.apache.commons</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.hdrhistogram</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.lmdbjava</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.yaml</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- brings the SLF4J that Akka asks for -->

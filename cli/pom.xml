@@ -20,6 +20,7 @@
       <exclusions><exclusion><groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-replicated-log</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-redis</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

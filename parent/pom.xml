@@ -89,6 +89,7 @@
       </dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
+      <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
     </dependencies>

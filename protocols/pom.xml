@@ -21,6 +21,7 @@
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

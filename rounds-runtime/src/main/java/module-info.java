@@ -2,7 +2,7 @@
  * Runs algorithms: {@link dev.earshot.runtime.akka in one JVM}, {@link dev.earshot.runtime.node on several machines}
  * and {@link dev.earshot.runtime.sim in virtual time}.
  */
-// Akka and Micrometer are automatic modules; the command line is built later; users need not have JSpecify
+// Akka and Micrometer are automatic modules; qualified exports name later modules; users need not have JSpecify
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic", "module", "exports"})
 open module dev.earshot.runtime {
     requires transitive dev.earshot.specs;
@@ -11,11 +11,9 @@ open module dev.earshot.runtime {
     requires transitive akka.stream;
     requires transitive micrometer.core;
     requires transitive typesafe.config;
-    requires HdrHistogram;
     requires akka.cluster;
     requires akka.cluster.typed;
     requires akka.remote;
-    requires de.siegmar.fastcsv;
     requires io.prometheus.metrics.exporter.httpserver;
     requires io.prometheus.metrics.model;
     requires jdk.httpserver;
@@ -23,11 +21,9 @@ open module dev.earshot.runtime {
     requires micrometer.registry.prometheus;
     requires org.agrona.core;
     requires org.apache.commons.statistics.distribution;
-    requires org.apache.commons.statistics.inference;
     requires org.bouncycastle.pkix;
     requires org.bouncycastle.provider;
     requires org.slf4j;
-    requires org.yaml.snakeyaml;
     requires scala.library;
     requires static org.jspecify;
 
@@ -38,8 +34,6 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.core;
     exports dev.earshot.runtime.faults;
     exports dev.earshot.runtime.journal;
-    exports dev.earshot.runtime.latency to
-            dev.earshot.cli;
     exports dev.earshot.runtime.member;
     exports dev.earshot.runtime.metrics;
     exports dev.earshot.runtime.model;
@@ -51,27 +45,12 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.tls;
     exports dev.earshot.runtime.typed;
     exports dev.earshot.runtime.wire;
-    exports dev.earshot.runtime.experiment to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.experiment.file to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.experiment.processes to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.experiment.report to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.experiment.run to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.experiment.tune to
-            dev.earshot.cli;
     exports dev.earshot.runtime.identity to
             dev.earshot.cli,
             dev.earshot.log;
-    exports dev.earshot.runtime.stall to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.statistics to
-            dev.earshot.cli;
+    exports dev.earshot.runtime.progress to
+            dev.earshot.experiments;
     exports dev.earshot.runtime.text to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.worker to
-            dev.earshot.cli;
+            dev.earshot.cli,
+            dev.earshot.experiments;
 }

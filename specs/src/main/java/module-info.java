@@ -29,6 +29,7 @@ open module dev.earshot.specs {
             dev.earshot.verifier;
     exports dev.earshot.specs.loading to
             dev.earshot.cli,
+            dev.earshot.experiments,
             dev.earshot.runtime,
             dev.earshot.verifier;
     exports dev.earshot.specs.parameters to

@@ -2,16 +2,16 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.experiments.Models;
+import dev.earshot.experiments.worker.Worker;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
-import dev.earshot.runtime.experiment.Models;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.MemberBuilder;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Endpoint;
-import dev.earshot.runtime.worker.Worker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.earshot.runtime.experiment.Key;
+import dev.earshot.experiments.Key;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.GrowingLimit;

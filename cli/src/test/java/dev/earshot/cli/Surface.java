@@ -2,7 +2,7 @@ package dev.earshot.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.earshot.runtime.experiment.Key;
+import dev.earshot.experiments.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

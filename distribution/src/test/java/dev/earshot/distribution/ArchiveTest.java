@@ -106,7 +106,7 @@ class ArchiveTest {
                 .allMatch(Files::isRegularFile);
         assertThat(prefix.resolve("share/doc/earshot/docs/tutorial.md")).isNotEmptyFile();
         for (String module :
-                List.of("specs", "rounds-runtime", "verifier", "protocols", "replicated-log", "cli", "maven-plugin")) {
+                List.of("specs", "rounds-runtime", "verifier", "protocols", "experiments", "replicated-log", "cli", "maven-plugin")) {
             for (String kind : List.of(".pom", ".jar", ".jar.sha1", "-sources.jar", "-javadoc.jar")) {
                 assertThat(prefix.resolve("lib/earshot/repository/dev/earshot/earshot-%1$s/%2$s/earshot-%1$s-%2$s%3$s"
                                 .formatted(module, VERSION, kind)))

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -28,7 +27,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule no_list_hides_data =
-            classes().should(new HiddenData(Set.of("PackedCells", "DecidedValues"), Set.of("Lies")));
+            classes().should(new HiddenData(Set.of("DecidedValues"), Set.of("Lies")));
 
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
@@ -95,58 +94,12 @@ class ArchitectureTest {
             .haveRawParameterTypes(anyElementThat(resideInAPackage("akka..")));
 
     @ArchTest
-    static final ArchRule only_the_reader_of_files_sees_yaml = noClasses()
+    static final ArchRule only_the_normal_distribution_sees_a_library_for_statistics = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.earshot.runtime.experiment.file")
+            .doNotHaveFullyQualifiedName("dev.earshot.runtime.policy.Normal")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.yaml..");
-
-    @ArchTest
-    static final ArchRule only_the_tables_see_a_library_for_csv = noClasses()
-            .that()
-            .resideOutsideOfPackage("dev.earshot.runtime.table")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("de.siegmar..");
-
-    @ArchTest
-    static final ArchRule only_the_statistics_see_a_library_for_them = noClasses()
-            .that()
-            .resideOutsideOfPackage("dev.earshot.runtime.statistics")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.commons..", "org.HdrHistogram..");
-
-    @ArchTest
-    static final ArchRule what_an_experiment_asks_does_not_see_how_it_is_answered = layeredArchitecture()
-            .consideringOnlyDependenciesInAnyPackage("dev.earshot.runtime.experiment..")
-            .layer("questions")
-            .definedBy("dev.earshot.runtime.experiment")
-            .layer("files")
-            .definedBy("dev.earshot.runtime.experiment.file")
-            .layer("runs")
-            .definedBy("dev.earshot.runtime.experiment.run")
-            .layer("reports")
-            .definedBy("dev.earshot.runtime.experiment.report")
-            .layer("searches")
-            .definedBy("dev.earshot.runtime.experiment.tune")
-            .whereLayer("searches")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("files")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("runs")
-            .mayOnlyBeAccessedByLayers("reports", "searches")
-            .whereLayer("reports")
-            .mayOnlyBeAccessedByLayers("searches");
-
-    @ArchTest
-    static final ArchRule statistics_and_plots_know_nothing_of_protocols = noClasses()
-            .that()
-            .resideInAnyPackage("dev.earshot.runtime.statistics", "dev.earshot.runtime.plot")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("dev.earshot.specs..", "dev.earshot.runtime.(core|policy|member|monitor|experiment)..");
+            .resideInAPackage("org.apache.commons..");
 
     @ArchTest
     static final ArchRule nothing_is_seen_but_specs_and_the_libraries_named = classes()
@@ -168,10 +121,7 @@ class ArchitectureTest {
                     "org.bouncycastle..",
                     "io.micrometer..",
                     "io.prometheus..",
-                    "org.yaml.snakeyaml..",
-                    "org.HdrHistogram..",
-                    "de.siegmar.fastcsv..",
-                    "org.apache.commons.statistics..");
+                    "org.apache.commons.statistics.distribution..");
 
     @ArchTest
     static final ArchRule the_core_has_no_clock_thread_socket_or_randomness = noClasses()

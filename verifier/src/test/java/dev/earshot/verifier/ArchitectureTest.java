@@ -49,7 +49,11 @@ class ArchitectureTest {
             .resideInAPackage("dev.earshot.verifier..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.earshot.runtime..", "dev.earshot.protocols..", "dev.earshot.cli..");
+            .resideInAnyPackage(
+                    "dev.earshot.runtime..",
+                    "dev.earshot.experiments..",
+                    "dev.earshot.protocols..",
+                    "dev.earshot.cli..");
 
     @ArchTest
     static final ArchRule the_logic_knows_only_java = noClasses()

@@ -2,11 +2,11 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.runtime.experiment.Experiment;
-import dev.earshot.runtime.experiment.Key;
-import dev.earshot.runtime.experiment.Models;
-import dev.earshot.runtime.experiment.Setting;
-import dev.earshot.runtime.experiment.SettingLine;
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Models;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.SettingLine;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.experiments.worker.RemoteWorkers;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.tls.Tls;
-import dev.earshot.runtime.worker.RemoteWorkers;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -31,6 +31,7 @@ record Artifacts(Path repository) {
             "earshot-rounds-runtime",
             "earshot-verifier",
             CATALOGUE,
+            "earshot-experiments",
             "earshot-replicated-log",
             "earshot-cli",
             "earshot-maven-plugin");

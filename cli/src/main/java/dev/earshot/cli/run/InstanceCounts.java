@@ -1,15 +1,15 @@
 package dev.earshot.cli.run;
 
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.stall.Diagnosis;
 import dev.earshot.runtime.akka.ClaimBrokenException;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.NobodyLeftException;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.monitor.UnfinishedRun;
-import dev.earshot.runtime.stall.Diagnosis;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.IntSummaryStatistics;

@@ -1,7 +1,7 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.runtime.experiment.run.SingleInstance;
-import dev.earshot.runtime.experiment.run.SingleInstance.Brief;
+import dev.earshot.experiments.run.SingleInstance;
+import dev.earshot.experiments.run.SingleInstance.Brief;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;

@@ -3,7 +3,7 @@ package dev.earshot.cli.run;
 import dev.earshot.cli.shard.Fields;
 import dev.earshot.cli.shard.Series;
 import dev.earshot.cli.shard.Study;
-import dev.earshot.runtime.worker.SamplerText;
+import dev.earshot.experiments.worker.SamplerText;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sample;

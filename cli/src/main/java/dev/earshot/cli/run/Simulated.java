@@ -1,7 +1,7 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.runtime.experiment.Setting;
-import dev.earshot.runtime.experiment.run.SingleInstance;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;

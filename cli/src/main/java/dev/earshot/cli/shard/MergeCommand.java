@@ -8,7 +8,7 @@ import dev.earshot.cli.options.Help;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.runtime.experiment.Key;
+import dev.earshot.experiments.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

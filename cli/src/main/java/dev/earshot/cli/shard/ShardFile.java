@@ -2,7 +2,7 @@ package dev.earshot.cli.shard;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
-import dev.earshot.runtime.experiment.run.ResultLines;
+import dev.earshot.experiments.run.ResultLines;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

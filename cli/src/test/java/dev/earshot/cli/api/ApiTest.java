@@ -149,7 +149,7 @@ class ApiTest {
     /** Public types of the libraries outside the API that are imported, or whose simple name stands in code. */
     private static List<String> undeclared(Set<String> api) {
         Set<String> internal = Source.ALL.stream()
-                .filter(source -> Source.LIBRARIES.contains(source.module()))
+                .filter(source -> Source.MODULES.contains(source.module()))
                 .filter(source -> source.text().contains("\npublic ") && !api.contains(source.name()))
                 .map(Source::name)
                 .collect(Collectors.toSet());

@@ -30,6 +30,7 @@ class ModulesTest {
             "rounds-runtime", "dev.earshot.runtime",
             "verifier", "dev.earshot.verifier",
             "protocols", "dev.earshot.protocols",
+            "experiments", "dev.earshot.experiments",
             "replicated-log", "dev.earshot.log",
             "cli", "dev.earshot.cli");
     private static final Pattern EXPORTS = Pattern.compile("exports ([\\w.]+)(?: to([^;]+))?;");
@@ -41,14 +42,14 @@ class ModulesTest {
 
     @Test
     void the_modules_keep_their_names_and_are_open() {
-        assertThat(Source.LIBRARIES)
+        assertThat(Source.MODULES)
                 .allSatisfy(
                         module -> assertThat(descriptor(module)).contains("open module " + NAMES.get(module) + " {"));
     }
 
     @Test
     void the_api_is_exported_to_all_and_other_packages_to_the_modules_that_use_them() {
-        assertThat(Source.LIBRARIES)
+        assertThat(Source.MODULES)
                 .allSatisfy(module -> assertThat(exports(descriptor(module)))
                         .as("the exports in the module-info.java of %s", module)
                         .containsExactlyElementsOf(needed(module)));

@@ -21,8 +21,12 @@ record Source(String module, String name, String text) {
     /** The modules that have an API. */
     static final List<String> LIBRARIES = List.of("specs", "rounds-runtime", "verifier", "protocols", "replicated-log");
 
-    /** All files of the libraries and the command line. */
-    static final List<Source> ALL = Stream.concat(LIBRARIES.stream(), Stream.of("cli"))
+    /** The modules that have a {@code module-info.java}. */
+    static final List<String> MODULES =
+            Stream.concat(LIBRARIES.stream(), Stream.of("experiments")).toList();
+
+    /** All files of these modules and the command line. */
+    static final List<Source> ALL = Stream.concat(MODULES.stream(), Stream.of("cli"))
             .flatMap(module -> of(module).stream())
             .toList();
 

@@ -41,7 +41,14 @@ public final class FixtureRepository {
             put(folder, "earshot-akka", ".pom");
             put(folder, "earshot-databind", ".pom");
             for (String module : List.of(
-                    "specs", "rounds-runtime", "verifier", "protocols", "replicated-log", "cli", "maven-plugin")) {
+                    "specs",
+                    "rounds-runtime",
+                    "verifier",
+                    "protocols",
+                    "experiments",
+                    "replicated-log",
+                    "cli",
+                    "maven-plugin")) {
                 for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {
                     put(folder, "earshot-" + module, suffix);
                 }

@@ -3,8 +3,8 @@ package dev.earshot.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.protocols.consensus.OneThirdRule;
-import dev.earshot.runtime.experiment.run.SingleInstance;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Episode;

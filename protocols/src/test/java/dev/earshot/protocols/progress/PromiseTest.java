@@ -2,14 +2,14 @@ package dev.earshot.protocols.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.runtime.experiment.Parameters;
-import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.stall.Adversity;
+import dev.earshot.experiments.stall.Fate;
+import dev.earshot.experiments.stall.WorstSearch;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
-import dev.earshot.runtime.stall.Adversity;
-import dev.earshot.runtime.stall.Fate;
-import dev.earshot.runtime.stall.WorstSearch;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;

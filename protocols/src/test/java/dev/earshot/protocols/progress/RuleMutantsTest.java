@@ -53,7 +53,7 @@ class RuleMutantsTest {
                 .isEqualTo(false);
     }
 
-    /** Loads the runtime and this package a second time. */
+    /** Loads the runtime, the experiments and this package a second time. */
     private static final class Mutated extends ClassLoader {
         private final String owner;
         private final String method;
@@ -68,7 +68,8 @@ class RuleMutantsTest {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith("dev.earshot.runtime.") && !name.startsWith(Witness.class.getPackageName())) {
+            if (Stream.of("dev.earshot.runtime.", "dev.earshot.experiments.", Witness.class.getPackageName())
+                    .noneMatch(name::startsWith)) {
                 return super.loadClass(name, resolve);
             }
             Class<?> loaded = findLoadedClass(name);

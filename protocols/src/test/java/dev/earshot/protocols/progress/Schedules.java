@@ -1,15 +1,15 @@
 package dev.earshot.protocols.progress;
 
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Models;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.run.SingleInstance;
+import dev.earshot.experiments.stall.Adversities;
+import dev.earshot.experiments.stall.Outage;
+import dev.earshot.experiments.stall.SimulatedTrial;
+import dev.earshot.experiments.stall.WorstSearch;
 import dev.earshot.protocols.Catalog;
-import dev.earshot.runtime.experiment.Experiment;
-import dev.earshot.runtime.experiment.Models;
-import dev.earshot.runtime.experiment.Setting;
-import dev.earshot.runtime.experiment.SettingLine;
-import dev.earshot.runtime.experiment.run.SingleInstance;
-import dev.earshot.runtime.stall.Adversities;
-import dev.earshot.runtime.stall.Outage;
-import dev.earshot.runtime.stall.SimulatedTrial;
-import dev.earshot.runtime.stall.WorstSearch;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.time.Duration;

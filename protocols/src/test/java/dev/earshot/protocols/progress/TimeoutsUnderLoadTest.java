@@ -3,8 +3,8 @@ package dev.earshot.protocols.progress;
 import static dev.earshot.protocols.progress.Schedules.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.runtime.experiment.Parameters;
-import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;

@@ -1,6 +1,6 @@
 package dev.earshot.protocols.progress;
 
-import dev.earshot.runtime.experiment.run.SingleInstance;
+import dev.earshot.experiments.run.SingleInstance;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package dev.earshot.runtime.policy;
 
-import dev.earshot.runtime.statistics.Normal;
 import java.time.Duration;
 
 /**

@@ -30,6 +30,7 @@ import dev.earshot.specs.toy.ToyFloodMin;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.specs.toy.ToyOneThirdRule;
 import dev.earshot.specs.toy.ToyUniformVoting;
+import dev.earshot.specs.toy.Waiting;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

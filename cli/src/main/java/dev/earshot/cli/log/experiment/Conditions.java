@@ -1,6 +1,6 @@
 package dev.earshot.cli.log.experiment;
 
-import dev.earshot.runtime.experiment.Parameters;
+import dev.earshot.experiments.Parameters;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Network;
 import java.util.Optional;

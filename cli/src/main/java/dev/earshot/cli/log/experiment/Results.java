@@ -1,13 +1,13 @@
 package dev.earshot.cli.log.experiment;
 
 import dev.earshot.cli.console.Table;
-import dev.earshot.runtime.experiment.report.LatencyText;
-import dev.earshot.runtime.statistics.Interval;
-import dev.earshot.runtime.statistics.Latencies;
-import dev.earshot.runtime.statistics.Pool;
-import dev.earshot.runtime.statistics.Quantiles;
-import dev.earshot.runtime.statistics.Ratio;
-import dev.earshot.runtime.statistics.Statistic;
+import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.Latencies;
+import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.Quantiles;
+import dev.earshot.experiments.statistics.Ratio;
+import dev.earshot.experiments.statistics.Statistic;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

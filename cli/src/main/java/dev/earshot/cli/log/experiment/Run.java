@@ -1,13 +1,13 @@
 package dev.earshot.cli.log.experiment;
 
 import dev.earshot.cli.console.InputException;
+import dev.earshot.experiments.statistics.Quantiles;
+import dev.earshot.experiments.statistics.Tally;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.statistics.Quantiles;
-import dev.earshot.runtime.statistics.Tally;
 import dev.earshot.specs.Pid;
 import java.util.ArrayList;
 import java.util.EnumMap;

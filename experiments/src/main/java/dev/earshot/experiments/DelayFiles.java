@@ -1,0 +1,83 @@
+package dev.earshot.experiments;
+
+import dev.earshot.experiments.latency.DelayFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** The delay files of one experiment, each read once however many settings name it. */
+final class DelayFiles {
+    /** Of all files together: their delays take 240 MB. */
+    private static final long MAX_LINES = 30_000_000;
+
+    /** What is wrong with a file or its options; the message says what to do. */
+    static final class BadFileException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        BadFileException(IllegalArgumentException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    private record Contents(IntFunction<DelayFile.Reading> readings, String name, String identity) {}
+
+    private record Group(String text, int n) {}
+
+    private final Path directory;
+    final boolean former;
+    private final Map<String, Supplier<Contents>> contents = new HashMap<>();
+    private final Map<Group, DelayFile.Reading> readings = new LinkedHashMap<>();
+    private long lines;
+
+    /** With paths relative to this folder; {@code former} reads as 0.5.0 did. */
+    DelayFiles(Path directory, boolean former) {
+        this.former = former;
+        this.directory = directory;
+    }
+
+    /** The delays among n that {@code measured(…)} or {@code matrix(…)} stands for. */
+    synchronized DelayFile.Reading reading(String text, int n) {
+        try {
+            return readings.computeIfAbsent(
+                    new Group(text, n), group -> contents(text).readings().apply(n));
+        } catch (IllegalArgumentException e) {
+            throw new BadFileException(e);
+        }
+    }
+
+    /** A hash of what is in the file. */
+    synchronized String identity(String text) {
+        return contents(text).identity();
+    }
+
+    /** The name of the file, and what was read from it for a group of n. */
+    synchronized String summary(String text, int n) {
+        return contents(text).name() + ": " + reading(text, n).summary()
+                + (former ? "; read as before 0.6.0, so check that a new study reads the same" : "");
+    }
+
+    private Contents contents(String text) {
+        return contents.computeIfAbsent(text, this::read).get();
+    }
+
+    /** A failure is kept too, since a pipe can be read only once. */
+    private Supplier<Contents> read(String text) {
+        try {
+            DelayFile file = DelayFile.open(text, directory, former);
+            if (lines + file.lines() > MAX_LINES) {
+                throw new IllegalArgumentException("with " + file.name() + " the delay files have more than "
+                        + MAX_LINES + " lines together, which is the limit");
+            }
+            Contents read = new Contents(file.read(), file.name(), file.identity());
+            lines += file.lines();
+            return () -> read;
+        } catch (IllegalArgumentException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.earshot.experiments;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The runs to execute: every combination of the values of all keys, each some number of times.
+ *
+ * @param name a short name
+ * @param question what it is to answer; may be empty
+ * @param axes the values of each key, in the order of {@link Key}
+ * @param repetitions how many runs each setting has at most
+ * @param seed from which all seeds come
+ * @param until when a setting may have fewer runs
+ * @param x the key along which plots are drawn
+ * @param settings all combinations, with the last key varying fastest
+ * @param origins hashes of the code and user files that the runs depend on, by the name that refers to them
+ * @param instanceRows whether a row is written for each instance
+ */
+public record Experiment(
+        String name,
+        String question,
+        Map<Key, List<String>> axes,
+        int repetitions,
+        long seed,
+        Optional<StoppingRule> until,
+        Key x,
+        List<Setting> settings,
+        Map<String, String> origins,
+        boolean instanceRows) {
+    /** Copies the collections. */
+    public Experiment {
+        axes = Collections.unmodifiableMap(new LinkedHashMap<>(axes));
+        settings = List.copyOf(settings);
+        origins = Collections.unmodifiableMap(new LinkedHashMap<>(origins));
+    }
+
+    /**
+     * The experiment that these entries describe; of entries with the same key the last one counts.
+     *
+     * @throws BadExperimentException if they do not describe one, with all that is wrong
+     */
+    public static Experiment of(List<SettingLine> entries, ProtocolSource protocols, Models models) {
+        return new ExperimentReader(entries, protocols, models).experiment();
+    }
+
+    /** The axes that reports and the identity of a folder {@linkplain Key#isNamed name}. */
+    public Map<Key, List<String>> namedAxes() {
+        Map<Key, List<String>> named = new LinkedHashMap<>(axes);
+        named.entrySet().removeIf(axis -> !axis.getKey().isNamed(axis.getValue()));
+        return named;
+    }
+
+    /** The keys that have more than one value. */
+    public List<Key> varied() {
+        return axes.entrySet().stream()
+                .filter(axis -> axis.getValue().size() > 1)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The setting of a command that runs just one. */
+    public Setting onlySetting() {
+        if (settings.size() > 1) {
+            throw new BadExperimentException(List.of("--" + varied().get(0).word()
+                    + " has several values; give one, or sweep them with earshot experiment"));
+        }
+        return settings.get(0);
+    }
+
+    /** Every combination of the values. */
+    public static List<Map<Key, String>> grid(Map<Key, List<String>> axes) {
+        List<Map<Key, String>> grid = new ArrayList<>();
+        grid.add(new EnumMap<>(Key.class));
+        for (Map.Entry<Key, List<String>> axis : axes.entrySet()) {
+            List<Map<Key, String>> finer = new ArrayList<>();
+            for (Map<Key, String> point : grid) {
+                for (String value : axis.getValue()) {
+                    Map<Key, String> more = new EnumMap<>(point);
+                    more.put(axis.getKey(), value);
+                    finer.add(more);
+                }
+            }
+            grid = finer;
+        }
+        return grid;
+    }
+}

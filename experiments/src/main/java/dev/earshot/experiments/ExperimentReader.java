@@ -1,0 +1,243 @@
+package dev.earshot.experiments;
+
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.notation.Spelling;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Builds an experiment from entries, collecting all errors before it reports them. */
+final class ExperimentReader {
+    /** What an experiment has besides the keys of its grid. */
+    private static final List<String> OTHERS =
+            List.of("experiment", "question", "repetitions", "seed", "until", "x", "rows");
+
+    /** More settings than anybody means. */
+    private static final long MOST_SETTINGS = 100_000;
+
+    private static final int MAX_PROBLEMS = 100;
+    private static final int MAX_VALUE_LENGTH = 10_000;
+
+    private final ProtocolSource protocols;
+    private final Models models;
+    private final Map<String, SettingLine> entries = new LinkedHashMap<>();
+    /** The places that messages name, in the order of the file. */
+    private final List<String> places = new ArrayList<>();
+    /** What is wrong, by place. */
+    private final Map<String, Set<String>> problems = new LinkedHashMap<>();
+
+    ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models) {
+        this.protocols = protocols;
+        this.models = models.afresh();
+        for (SettingLine entry : given) {
+            places.add(entry.where());
+            entry.values().forEach(value -> places.add(value.where()));
+            if (Key.of(entry.key()).isEmpty() && !OTHERS.contains(entry.key())) {
+                problem(
+                        entry.where(),
+                        "unknown key '" + entry.key() + "'" + Nearest.question(entry.key(), known()) + "; the keys are "
+                                + String.join(", ", OTHERS) + ", " + String.join(", ", Key.words()));
+            } else if (entry.values().stream().anyMatch(value -> value.text().length() > MAX_VALUE_LENGTH)) {
+                problem(
+                        entry.where(),
+                        "a value of " + entry.key() + " is longer than " + MAX_VALUE_LENGTH
+                                + " characters, which is the limit");
+            } else {
+                entries.put(
+                        entry.key(),
+                        Key.of(entry.key()).map(key -> canonical(key, entry)).orElse(entry));
+            }
+        }
+    }
+
+    /** Seeds come from the texts, so {@code 20 ms} must become {@code 20ms} to give the same runs. */
+    private static SettingLine canonical(Key key, SettingLine entry) {
+        return new SettingLine(
+                entry.where(),
+                entry.key(),
+                entry.values().stream()
+                        .flatMap(value -> Alternatives.of(value.text(), MOST_SETTINGS + 1).stream()
+                                .map(text -> new SettingLine.Value(value.where(), text)))
+                        .map(value -> key.isLiteral(value.text())
+                                ? value
+                                : new SettingLine.Value(value.where(), Spelling.canonical(value.text())))
+                        .toList());
+    }
+
+    Experiment experiment() {
+        String name = single("experiment", "experiment", text -> text, "a name");
+        String question = single("question", "", text -> text, "a text");
+        Integer repetitions =
+                single("repetitions", "20", text -> NamedValues.count(text, 1), "a whole number from 1 on");
+        Long seed = single("seed", "0", Long::valueOf, "a whole number of 64 bits");
+        Optional<StoppingRule> until = single(
+                "until",
+                "",
+                text -> text.isEmpty() ? Optional.empty() : Optional.of(StoppingRule.of(text)),
+                StoppingRule.ALLOWED);
+        Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
+        Map<Key, List<String>> axes = axes();
+        Key x = single("x", x(axes).word(), text -> varied(text, axes), "a key with several values");
+        List<Setting> settings =
+                settings(axes, repetitions == null ? 1 : repetitions, until != null && until.isPresent());
+        if (!problems.isEmpty()) {
+            throw new BadExperimentException(inOrder());
+        }
+        return new Experiment(
+                name, question, axes, repetitions, seed, until, x, settings, origins(axes, settings), rows);
+    }
+
+    /** Hashes of the code and files; if one changes, the same settings give different runs. */
+    private Map<String, String> origins(Map<Key, List<String>> axes, List<Setting> settings) {
+        Map<String, String> origins = new LinkedHashMap<>();
+        settings.forEach(setting -> origins.computeIfAbsent(
+                setting.texts().get(Key.PROTOCOL), text -> setting.protocol().identity()));
+        for (Key key : Key.WITH_CONTENT) {
+            axes.get(key).forEach(text -> models.identity(text).ifPresent(hash -> origins.put(text, hash)));
+        }
+        return origins;
+    }
+
+    private static boolean instanceRows(String text) {
+        if (!List.of("runs", "instances").contains(text)) {
+            throw new IllegalArgumentException("there is no such value");
+        }
+        return text.equals("instances");
+    }
+
+    private interface Read<T> {
+        T from(String text);
+    }
+
+    private <T> T single(String key, String byDefault, Read<T> read, String allowed) {
+        SettingLine entry = entries.get(key);
+        SettingLine.Value value = entry == null
+                ? new SettingLine.Value("", byDefault)
+                : entry.values().get(0);
+        if (entry != null && entry.values().size() > 1) {
+            problem(entry.where(), key + " has " + entry.values().size() + " values; it takes one, " + allowed);
+            return null;
+        }
+        try {
+            return read.from(value.text());
+        } catch (IllegalArgumentException e) {
+            problem(
+                    value.where(),
+                    key + " is '" + value.text() + "': "
+                            + (e instanceof NumberFormatException ? "it is no such number" : e.getMessage())
+                            + "; it is "
+                            + allowed);
+            return null;
+        }
+    }
+
+    private Map<Key, List<String>> axes() {
+        Map<Key, List<String>> axes = new EnumMap<>(Key.class);
+        for (Key key : Key.values()) {
+            SettingLine entry = entries.get(key.word());
+            if (entry == null && key.byDefault().isEmpty()) {
+                problem("", key.word() + " is missing; it is " + key.allowed());
+            } else if (key.byDefault().isEmpty()
+                    && entry.values().stream().anyMatch(value -> value.text().isEmpty())) {
+                problem(entry.where(), key.word() + " has an empty value; it is " + key.allowed());
+            }
+            List<String> texts = entry == null
+                    ? List.of(key.byDefault())
+                    : entry.values().stream().map(SettingLine.Value::text).toList();
+            axes.put(key, texts);
+            if (Set.copyOf(texts).size() < texts.size()) {
+                problem(entry.where(), key.word() + " has a value twice: " + texts);
+            }
+        }
+        return axes;
+    }
+
+    /** Plots are drawn along the timeout if it varies, else along the key with the most values. */
+    private static Key x(Map<Key, List<String>> axes) {
+        Key longest = Key.TIMEOUT;
+        for (Map.Entry<Key, List<String>> axis : axes.entrySet()) {
+            if (axes.get(longest).size() == 1 && axis.getValue().size() > 1
+                    || longest != Key.TIMEOUT
+                            && axis.getValue().size() > axes.get(longest).size()) {
+                longest = axis.getKey();
+            }
+        }
+        return longest;
+    }
+
+    private static Key varied(String text, Map<Key, List<String>> axes) {
+        return Key.of(text)
+                .filter(key -> axes.get(key).size() > 1 || key == x(axes))
+                .orElseThrow(() -> new IllegalArgumentException("there is no such key"));
+    }
+
+    private List<Setting> settings(Map<Key, List<String>> axes, int repetitions, boolean stopsEarly) {
+        List<Setting> settings = new ArrayList<>();
+        long count =
+                axes.values().stream().mapToLong(List::size).reduce(1, (a, b) -> Math.min(MOST_SETTINGS + 1, a * b));
+        if (count > MOST_SETTINGS) {
+            problem("", "the grid has more than " + MOST_SETTINGS + " settings; give some keys fewer values");
+            return settings;
+        }
+        try {
+            Heap.RUNS.require(stopsEarly ? count : (double) count * repetitions);
+        } catch (IllegalArgumentException e) {
+            SettingLine entry = entries.get("repetitions");
+            problem(
+                    entry == null ? "" : entry.where(),
+                    "repetitions is " + repetitions + " for " + count + (count == 1 ? " setting: " : " settings: ")
+                            + e.getMessage());
+            return settings;
+        }
+        if (axes.get(Key.PROTOCOL).contains("")) {
+            return settings;
+        }
+        for (Map<Key, String> texts : Experiment.grid(axes)) {
+            Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
+            Parameters parameters = reading.parameters();
+            reading.problems.forEach((key, message) ->
+                    problem(where(key, texts.get(key)), key.word() + " is '" + texts.get(key) + "': " + message));
+            if (problems.values().stream().mapToInt(Set::size).sum() > MAX_PROBLEMS) {
+                break;
+            } else if (parameters != null) {
+                settings.add(new Setting(settings.size(), texts, parameters, models));
+            }
+        }
+        return settings;
+    }
+
+    private String where(Key key, String text) {
+        SettingLine entry = entries.get(key.word());
+        return entry == null
+                ? ""
+                : entry.values().stream()
+                        .filter(value -> value.text().equals(text))
+                        .findFirst()
+                        .map(SettingLine.Value::where)
+                        .orElse(entry.where());
+    }
+
+    private void problem(String where, String what) {
+        problems.computeIfAbsent(where, key -> new LinkedHashSet<>()).add(where.isEmpty() ? what : where + ": " + what);
+    }
+
+    private List<String> inOrder() {
+        return problems.entrySet().stream()
+                .limit(MAX_PROBLEMS)
+                .sorted(Comparator.comparingInt(entry -> places.indexOf(entry.getKey())))
+                .flatMap(entry -> entry.getValue().stream())
+                .toList();
+    }
+
+    private static List<String> known() {
+        return Stream.concat(OTHERS.stream(), Key.words().stream()).toList();
+    }
+}

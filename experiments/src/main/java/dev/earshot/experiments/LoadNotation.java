@@ -1,0 +1,56 @@
+package dev.earshot.experiments;
+
+import dev.earshot.experiments.Parameters.Load;
+import dev.earshot.runtime.notation.NamedValues;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads loads such as {@code window(20)} and {@code rate(100/s) + rate(300/s)@2s..4s}. */
+@NullMarked
+final class LoadNotation {
+    private LoadNotation() {}
+
+    static Load load(String text) {
+        String[] terms = text.split("\\+(?![^(]*\\))", -1);
+        Load first = steady(terms[0].strip());
+        NavigableMap<Long, Load> steps = new TreeMap<>();
+        for (int i = 1; i < terms.length; i++) {
+            String[] parts = terms[i].split("@", -1);
+            if (parts.length != 2) {
+                throw new IllegalArgumentException("the step '" + terms[i].strip() + "' needs one time, such as @2s");
+            }
+            Load step = steady(parts[0].strip());
+            if ((step.rate() > 0) != (first.rate() > 0)) {
+                throw new IllegalArgumentException("the steps must be all rates or all windows");
+            }
+            String[] times = parts[1].split("\\.\\.", 2);
+            long from = NamedValues.span(times[0].strip()).toNanos();
+            long to = times.length == 1
+                    ? Long.MAX_VALUE
+                    : NamedValues.span(times[1].strip()).toNanos();
+            if (to <= from || steps.higherKey(from) != null) {
+                throw new IllegalArgumentException("the times of the steps must rise");
+            }
+            if (times.length == 2) {
+                steps.put(to, steps.isEmpty() ? first : steps.lastEntry().getValue());
+            }
+            steps.put(from, step);
+        }
+        return new Load(first.window(), first.rate(), steps);
+    }
+
+    private static Load steady(String text) {
+        NamedValues call = NamedValues.of(text);
+        if (text.equals("sequential")) {
+            return new Load(1, 0);
+        } else if (call.is("window", 1)) {
+            return new Load(NamedValues.count(call.value(0, "size"), 1), 0);
+        } else if (call.is("rate", 1)) {
+            return new Load(
+                    Integer.MAX_VALUE, FaultNotation.perSecond(call.values().get(0)));
+        }
+        throw new IllegalArgumentException(
+                text.contains("@") ? "the first load takes no time" : "there is no such load");
+    }
+}

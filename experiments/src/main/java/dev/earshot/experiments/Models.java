@@ -1,0 +1,173 @@
+package dev.earshot.experiments;
+
+import dev.earshot.experiments.latency.DelayFile;
+import dev.earshot.runtime.faults.Delay;
+import dev.earshot.runtime.faults.Links;
+import dev.earshot.runtime.faults.MessageLoss;
+import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.notation.Policies;
+import dev.earshot.runtime.notation.UserClass;
+import dev.earshot.runtime.policy.Synchronised;
+import dev.earshot.runtime.policy.Synchroniser;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.specs.lockstep.CodeIdentity;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Parses network models and policies. A user's own is written as {@code class:} and the name of a class with the
+ * arguments of its constructor.
+ */
+public final class Models {
+    static final String DELAYS =
+            "none, 5ms, uniform(1ms, 9ms), exponential(1ms, mean 4ms), log-normal(median 5ms, sigma 0.5),"
+                    + " normal(mean 5ms, deviation 1ms), correlated(mean 5ms, deviation 1ms, correlation 0.9),"
+                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), trace(FILE, ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3), matrix(FILE, ms, round trip, places NAMES),"
+                    + " lan, regions, 5ms + p0 -> p1 50ms, or class: and the name of a class that implements Delay";
+    static final String LOSSES = "a probability from 0 to 1, bursts(0.1, length 5), gilbert-elliott(to-bad 0.01,"
+            + " to-good 0.2, good 0, bad 0.8), or class: and the name of a class that implements MessageLoss";
+    static final String TIMEOUTS = Policies.TIMEOUTS
+            + ", elastic(100ms, factor 2, cap 2s), random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy";
+
+    private final ClassLoader classes;
+    private final Path directory;
+    private final DelayFiles files;
+
+    // One model for each text, so that a link keeps its state when the rest of the network changes.
+    private final Map<String, Delay> delays = new ConcurrentHashMap<>();
+    private final Map<String, Function<Context, MessageLoss>> losses = new ConcurrentHashMap<>();
+
+    /**
+     * With the classes that this loader finds.
+     *
+     * @param directory the base of relative file paths
+     */
+    public Models(ClassLoader classes, Path directory) {
+        this(classes, directory, false);
+    }
+
+    /** The same; {@code former} reads delay files as 0.5.0 did, to repeat its runs. */
+    public Models(ClassLoader classes, Path directory, boolean former) {
+        this.classes = classes;
+        this.directory = directory;
+        this.files = new DelayFiles(directory, former);
+    }
+
+    /** Where classes are looked for. */
+    public ClassLoader classes() {
+        return classes;
+    }
+
+    /** What paths are relative to. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** How long messages take among n. */
+    Links links(String text, int n) {
+        return LinkNotation.delays(text, n, model -> everywhere(model, n));
+    }
+
+    private Links everywhere(String text, int n) {
+        if (text.equals("none")) {
+            return Links.NONE;
+        } else if (text.equals("lan")) {
+            return Links.lan();
+        } else if (text.equals("regions")) {
+            return Links.threeRegions();
+        } else if (DelayFile.isNamedBy(text)) {
+            return files.reading(text, n).links();
+        }
+        return Links.all(delays.computeIfAbsent(text, this::delay));
+    }
+
+    /** How long a sync takes in a group of n; empty if there is no journal. */
+    Optional<Delay> sync(String text, int n) {
+        if (text.equals("none")) {
+            return Optional.empty();
+        } else if (LinkNotation.models(text).count() > 1
+                || List.of("lan", "regions", "matrix")
+                        .contains(NamedValues.of(text).name())) {
+            throw new IllegalArgumentException("that is a network, and a sync takes a time");
+        }
+        return Optional.of(links(text, n).between(0, 0));
+    }
+
+    /** The same classes and folder, with no file read yet. */
+    Models afresh() {
+        return new Models(classes, directory, files.former);
+    }
+
+    /** What was read from each file that a parsed text names, for a group of n. */
+    Stream<String> summaries(String text, int n) {
+        return LinkNotation.models(text).filter(DelayFile::isNamedBy).map(model -> files.summary(model, n));
+    }
+
+    private Delay delay(String text) {
+        if (UserClass.isNamedBy(text)) {
+            return UserModels.delay(own(text, Delay.class));
+        }
+        NamedValues call = NamedValues.of(text);
+        if (call.is("constant", 1)) {
+            return Delay.of(call.span(0, "delay"));
+        } else if (call.is("uniform", 2)) {
+            return Delay.uniform(call.span(0, "least"), call.span(1, "most"));
+        } else if (call.is("exponential", 2)) {
+            return Delay.exponential(call.span(0, "least"), call.span(1, "mean"));
+        } else if (call.is("log-normal", 2)) {
+            return Delay.logNormal(call.span(0, "median"), call.number(1, "sigma"));
+        } else if (call.is("normal", 2)) {
+            return Delay.normal(call.span(0, "mean"), call.span(1, "deviation"));
+        } else if (call.is("correlated", 3)) {
+            return Delay.correlated(call.span(0, "mean"), call.span(1, "deviation"), call.number(2, "correlation"));
+        } else if (call.is("pareto", 2)) {
+            return Delay.pareto(call.span(0, "scale"), call.number(1, "shape"));
+        }
+        return Delay.of(NamedValues.plain(text));
+    }
+
+    /** Makes the user's loss that the text names. */
+    Function<Context, MessageLoss> loss(String text) {
+        return losses.computeIfAbsent(text, named -> UserModels.loss(own(named, MessageLoss.class)));
+    }
+
+    TimeoutPolicy timeout(String text) {
+        return UserClass.isNamedBy(text)
+                ? new UserModels.Policy(own(text, TimeoutPolicy.class))
+                : Policies.timeout(text);
+    }
+
+    TimeoutPolicy synchronised(TimeoutPolicy timeouts, String text) {
+        return switch (text) {
+            case "default" -> timeouts;
+            case "broadcast" -> new Synchronised(timeouts, process -> Synchroniser.broadcast());
+            case "relayed" -> new Synchronised(timeouts, process -> Synchroniser.relayed());
+            default -> new Synchronised(timeouts, own(text, Synchroniser.class)::make);
+        };
+    }
+
+    /** Whether a model is a user's class or file. */
+    static boolean hasContent(String model) {
+        return UserClass.isNamedBy(model) || DelayFile.isNamedBy(model);
+    }
+
+    /** The hashes of the files and user classes that a parsed text names; empty if it names none. */
+    Optional<String> identity(String text) {
+        return LinkNotation.models(text)
+                .filter(Models::hasContent)
+                .map(model -> UserClass.isNamedBy(model)
+                        ? CodeIdentity.of(own(model, Object.class).type())
+                        : files.identity(model))
+                .reduce((one, other) -> one + "+" + other);
+    }
+
+    private <T> UserClass<T> own(String text, Class<T> wanted) {
+        return UserClass.of(text, wanted, classes);
+    }
+}

@@ -1,0 +1,437 @@
+package dev.earshot.experiments;
+
+import dev.earshot.runtime.faults.Adversary;
+import dev.earshot.runtime.faults.Capacity;
+import dev.earshot.runtime.faults.Clocks;
+import dev.earshot.runtime.faults.Delay;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.faults.Incident;
+import dev.earshot.runtime.faults.Links;
+import dev.earshot.runtime.faults.Network;
+import dev.earshot.runtime.faults.Plan;
+import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.notation.Policies;
+import dev.earshot.runtime.notation.Spelling;
+import dev.earshot.runtime.notation.UserClass;
+import dev.earshot.runtime.policy.CatchUp;
+import dev.earshot.runtime.policy.Closing;
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.progress.FormerRules;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/** A setting with its values read from their texts: what all its runs have in common. */
+public record Parameters(
+        Protocol<?> protocol,
+        int n,
+        String inputs,
+        Network network,
+        Plan plan,
+        ClockModel speeds,
+        TimeoutPolicy timeout,
+        Closing closing,
+        CatchUp catchUp,
+        Load load,
+        int instances,
+        Duration limit,
+        boolean synchronous,
+        boolean real,
+        Optional<Delay> sync,
+        Optional<Duration> suspectAfter,
+        Design design) {
+    private static final Duration BRIEF = Duration.ofSeconds(1);
+    private static final int FEW = 50;
+
+    /**
+     * A setting without journals, in which no process is suspected, for programs of release 20329b77.
+     *
+     * @deprecated also give {@code sync} and {@code suspectAfter}
+     */
+    @Deprecated(since = "0.5.0")
+    public Parameters(
+            Protocol<?> protocol,
+            int n,
+            String inputs,
+            Network network,
+            Plan plan,
+            ClockModel speeds,
+            TimeoutPolicy timeout,
+            Closing closing,
+            CatchUp catchUp,
+            Load load,
+            int instances,
+            Duration limit,
+            boolean synchronous,
+            boolean real) {
+        this(
+                protocol,
+                n,
+                inputs,
+                network,
+                plan,
+                speeds,
+                timeout,
+                closing,
+                catchUp,
+                load,
+                instances,
+                limit,
+                synchronous,
+                real,
+                Optional.empty(),
+                Optional.empty(),
+                Design.PLAIN);
+    }
+
+    /**
+     * How instances follow each other.
+     *
+     * @param window how many are under way at most; unlimited with a rate
+     * @param rate how many arrive in a second; 0 if the next one comes when there is room
+     * @param steps the loads that take over, by their times in nanoseconds
+     */
+    public record Load(int window, double rate, NavigableMap<Long, Load> steps) {
+        /** A load without steps. */
+        public Load(int window, double rate) {
+            this(window, rate, Collections.emptyNavigableMap());
+        }
+
+        /** The step that holds at this time. */
+        public Load at(long now) {
+            Map.Entry<Long, Load> step = steps.floorEntry(now);
+            return step == null ? this : step.getValue();
+        }
+
+        /** When the next step begins, or {@link Long#MAX_VALUE}. */
+        public long nextStep(long now) {
+            return Objects.requireNonNullElse(steps.higherKey(now), Long.MAX_VALUE);
+        }
+
+        /** The time of the next arrival. Arrivals have no memory, so a wait that crosses a step is drawn again. */
+        public long nextArrival(long now, RandomGenerator random) {
+            long wait = at(now).untilNext(random);
+            long step = nextStep(now);
+            return wait < step - now ? now + wait : step == Long.MAX_VALUE ? step : nextArrival(step, random);
+        }
+
+        /** The time until the next arrival in nanoseconds, if instances arrive at a rate. */
+        public long untilNext(RandomGenerator random) {
+            return Math.max(1, (long) (1e9 * (-StrictMath.log(1 - random.nextDouble()) / rate)));
+        }
+    }
+
+    /** A short run of this, to have code loaded and compiled. */
+    public Parameters brief() {
+        Duration most = limit.compareTo(BRIEF) < 0 ? limit : BRIEF;
+        return new Parameters(
+                protocol,
+                n,
+                inputs,
+                network,
+                plan,
+                speeds,
+                timeout,
+                closing,
+                catchUp,
+                load,
+                Math.min(instances, FEW),
+                most,
+                synchronous,
+                real,
+                sync,
+                suspectAfter,
+                design);
+    }
+
+    /** The random choices for one run, drawn before it begins. */
+    public record Drawn(List<Incident> incidents, Clocks clocks) {
+        /** When the network changes for the first time, in nanoseconds; -1 if it does not. */
+        public long change() {
+            return incidents.stream()
+                    .filter(Incident.Change.class::isInstance)
+                    .mapToLong(Incident::at)
+                    .findFirst()
+                    .orElse(-1);
+        }
+    }
+
+    /** The faults of the run with this seed. */
+    public Drawn draw(long seed) {
+        SplittableRandom random = new SplittableRandom(~seed);
+        Clocks clocks = speeds.drawn(Clocks.exact(n), random);
+        return new Drawn(plan.draw(n, limit.toNanos(), random), clocks);
+    }
+
+    /** A simulation with the drawn faults, in which no instance has started. */
+    public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
+            Protocol<P> algorithm, Drawn drawn, RandomGenerator random) {
+        return simulation(algorithm, drawn, random, Optional.empty());
+    }
+
+    /** The same; with a meter it is the run of a study, which sends notices as the engine akka does. */
+    public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
+            Protocol<P> algorithm, Drawn drawn, RandomGenerator random, Optional<Meter> meter) {
+        Faults faults = Faults.seeded(random.nextLong())
+                .aligned(design.paired())
+                .network(network)
+                .clocks(drawn.clocks());
+        sync.ifPresent(faults::journals);
+        meter.ifPresent(faults::metered);
+        boolean likeGroup = meter.isPresent() && !design.former();
+        Simulation<P> simulation = new Simulation<>(
+                algorithm, n, policy(), faults, random.nextLong(), UnaryOperator.identity(), likeGroup);
+        suspectAfter.ifPresent(simulation::suspectAfter);
+        simulation.plan(drawn.incidents());
+        return simulation;
+    }
+
+    /** When its processes close rounds. */
+    public RoundPolicy policy() {
+        RoundPolicy policy = RoundPolicy.of(timeout).withClosing(closing).withCatchUp(catchUp);
+        return synchronous ? policy.acknowledgingSynchrony() : policy;
+    }
+
+    /** What the reading of one value needs to know, and what became of it. */
+    static final class Reading {
+        /** More processes than anybody has. */
+        private static final int MANY = 1_000_000;
+
+        private static final int MAX_INSTANCES = 1_000_000_000;
+
+        private final Map<Key, String> texts;
+        private final ProtocolSource protocols;
+        private final Models models;
+        private Protocol<?> protocol;
+        /** What is wrong, by the key whose value is to blame. */
+        final Map<Key, String> problems = new LinkedHashMap<>();
+
+        Reading(Map<Key, String> texts, ProtocolSource protocols, Models models) {
+            this.texts = texts;
+            this.protocols = protocols;
+            this.models = models;
+        }
+
+        private interface Read<T> {
+            T from(String text);
+        }
+
+        private <T> T read(Key key, Read<T> read) {
+            try {
+                String text = texts.get(key);
+                return key.isLiteral(text) ? read.from(text) : Spelling.parse(text, read::from);
+            } catch (DelayFiles.BadFileException e) {
+                problems.put(key, e.getMessage());
+                return null;
+            } catch (IllegalArgumentException e) {
+                problems.put(key, e.getMessage() + "; it is " + key.allowed());
+                return null;
+            }
+        }
+
+        /** The setting; null if there are problems. */
+        Parameters parameters() {
+            Integer given = read(Key.N, text -> NamedValues.count(text, 1));
+            Integer n = given != null && fits(Key.N, Heap.LINKS, (double) given * given) ? given : null;
+            protocol = n == null ? null : read(Key.PROTOCOL, text -> protocols.find(text, n));
+            // with a wrong n all else is still looked at
+            int group = n == null ? MANY : n;
+            Network network = network(group, Key.DELAY, Key.LOSS);
+            Plan plan = plan(group, network);
+            ClockModel speeds = speeds(group);
+            String inputs = read(Key.INPUTS, text -> oneOf(text, "different", "equal", "random"));
+            TimeoutPolicy chosen = read(Key.TIMEOUT, models::timeout);
+            TimeoutPolicy timer = read(
+                    Key.RULES,
+                    text -> oneOf(text, "0.5", "0.6").equals(Key.RULES.byDefault()) ? chosen : new FormerRules(chosen));
+            TimeoutPolicy timeout = read(
+                    Key.SYNCHRONISER,
+                    text -> models.synchronised(
+                            timer, UserClass.isNamedBy(text) ? text : oneOf(text, "default", "broadcast", "relayed")));
+            Closing closing = read(Key.CLOSE, Policies::closing);
+            CatchUp catchUp = read(Key.CATCH_UP, Policies::catchUp);
+            Load load = read(Key.LOAD, LoadNotation::load);
+            long duration = Objects.requireNonNullElse(read(Key.DURATION, this::duration), 0L);
+            Integer instances = read(Key.INSTANCES, text -> duration > 0 ? MAX_INSTANCES : instances(text));
+            Duration limit = read(
+                    Key.LIMIT,
+                    text -> Duration.ofNanos(duration
+                            + Math.min(
+                                    Long.MAX_VALUE - duration,
+                                    NamedValues.span(text).toNanos())));
+            String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
+            String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
+            Optional<Delay> sync = read(Key.JOURNAL, text -> models.sync(text, group));
+            Optional<Duration> suspectAfter = read(
+                    Key.SUSPECT_AFTER,
+                    text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
+            boolean paired =
+                    Design.SHARED.equals(read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", Design.SHARED)));
+            Design whole = new Design(0, 0, paired, duration, timer instanceof FormerRules);
+            Design design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
+            if (engine != null && !engine.equals("simulated")) {
+                requireUnused(engine);
+            }
+            if (!problems.isEmpty() || !fits(n, load, instances, limit)) {
+                return null;
+            }
+            return new Parameters(
+                    protocol,
+                    n,
+                    inputs,
+                    network,
+                    plan,
+                    speeds,
+                    timeout,
+                    closing,
+                    catchUp,
+                    load,
+                    instances,
+                    limit,
+                    synchrony.equals("acknowledged"),
+                    !engine.equals("simulated"),
+                    sync,
+                    suspectAfter,
+                    design);
+        }
+
+        private void requireUnused(String engine) {
+            boolean deployed = engine.equals("processes");
+            requireUnused(
+                    Key.JOURNAL,
+                    deployed
+                            ? "the engine processes always has journals, whose syncs take the time of its disk"
+                            : "the engine akka has no journals");
+            if (deployed) {
+                requireUnused(Key.SUSPECT_AFTER, "the engine processes always suspects by its heartbeats");
+            }
+        }
+
+        private void requireUnused(Key key, String why) {
+            if (!texts.get(key).equals(key.byDefault())) {
+                problems.putIfAbsent(key, why + "; leave " + key.word() + " out, or use the engine simulated");
+            }
+        }
+
+        private boolean fits(int n, Load load, int instances, Duration limit) {
+            int widest = load.steps().values().stream().mapToInt(Load::window).reduce(load.window(), Math::max);
+            double open = load.rate() > 0 ? 1 : Math.min(widest, instances);
+            double seconds = limit.toNanos() / 1e9;
+            return fits(Key.LOAD, Heap.OPEN_INSTANCES, open * n)
+                    && fits(Key.CRASH, Heap.INCIDENTS, n * seconds * perSecond(Key.CRASH))
+                    && fits(Key.PAUSE, Heap.INCIDENTS, n * seconds * perSecond(Key.PAUSE))
+                    && fits(Key.PARTITION, Heap.INCIDENTS, seconds * perSecond(Key.PARTITION))
+                    && fits(Key.CHANGE_AT, Heap.INCIDENTS, seconds * perSecond(Key.CHANGE_AT));
+        }
+
+        private double perSecond(Key key) {
+            return Spelling.parse(texts.get(key), FaultNotation::incidentsPerSecond);
+        }
+
+        private boolean fits(Key key, Heap use, double count) {
+            try {
+                use.require(count);
+                return true;
+            } catch (IllegalArgumentException e) {
+                problems.put(key, e.getMessage());
+                return false;
+            }
+        }
+
+        private Network network(int n, Key delayKey, Key lossKey) {
+            Links links = read(delayKey, text -> models.links(text, n));
+            Network lossy =
+                    read(lossKey, text -> LinkNotation.losses(text, n, links == null ? Links.NONE : links, models));
+            Double duplication = read(Key.DUPLICATION, FaultNotation::probability);
+            String order = read(Key.ORDER, text -> oneOf(text, "any", "fifo"));
+            Capacity capacity = read(Key.BANDWIDTH, FaultNotation::capacity);
+            Adversary adversary = read(Key.ADVERSARY, text -> FaultNotation.adversary(text, protocol, n));
+            return problems.isEmpty()
+                    ? new Network(
+                            lossy.links(),
+                            lossy.loss(),
+                            duplication,
+                            capacity,
+                            order.equals("fifo"),
+                            adversary,
+                            lossy.linkLosses())
+                    : null;
+        }
+
+        private Plan plan(int n, Network before) {
+            Plan crashes = read(Key.CRASH, text -> FaultNotation.crashes(text, n));
+            Plan pauses = read(Key.PAUSE, text -> FaultNotation.pauses(text, n));
+            Plan partitions = read(Key.PARTITION, text -> FaultNotation.partitions(text, n));
+            Plan change = change(n, before);
+            return problems.isEmpty() ? crashes.and(pauses).and(partitions).and(change) : null;
+        }
+
+        private ClockModel speeds(int n) {
+            ClockModel computing = read(Key.COMPUTE, text -> ClockModel.computing(text, n));
+            ClockModel clocks = read(Key.CLOCKS, text -> ClockModel.clocks(text, n));
+            ClockModel start = read(Key.START, ClockModel::start);
+            return problems.isEmpty() ? computing.and(clocks).and(start) : null;
+        }
+
+        /** After the change there is no adversary. */
+        private Plan change(int n, Network before) {
+            boolean sameDelay = texts.get(Key.LATER_DELAY).equals("same");
+            boolean sameLoss = texts.get(Key.LATER_LOSS).equals("same");
+            if (texts.get(Key.CHANGE_AT).equals("never")) {
+                if (!sameDelay || !sameLoss) {
+                    problems.put(
+                            Key.CHANGE_AT,
+                            "it says never, but what comes later is another network; it is " + Key.CHANGE_AT.allowed());
+                }
+                return Plan.NOTHING;
+            }
+            Network later = network(n, sameDelay ? Key.DELAY : Key.LATER_DELAY, sameLoss ? Key.LOSS : Key.LATER_LOSS);
+            Network calm = later == null ? Network.FAULTLESS : later.withAdversary(Adversary.NONE);
+            return read(
+                    Key.CHANGE_AT,
+                    text -> FaultNotation.change(text, before == null ? Network.FAULTLESS : before, calm));
+        }
+
+        private static String oneOf(String text, String... words) {
+            if (List.of(words).contains(text)) {
+                return text;
+            }
+            throw new IllegalArgumentException("there is no such value");
+        }
+
+        private static int instances(String text) {
+            int count = NamedValues.count(text, 1);
+            if (count > MAX_INSTANCES) {
+                throw new IllegalArgumentException("the limit is " + MAX_INSTANCES);
+            }
+            return count;
+        }
+
+        private long duration(String text) {
+            if (text.equals("none")) {
+                return 0;
+            }
+            Duration time = NamedValues.plain(text);
+            if (time.isZero() || time.compareTo(Duration.ofDays(365)) > 0) {
+                throw new IllegalArgumentException("it must be above 0 and at most a year");
+            }
+            if (!texts.get(Key.INSTANCES).equals(Key.INSTANCES.byDefault())) {
+                throw new IllegalArgumentException("instances is given too, so leave one of them out");
+            }
+            return time.toNanos();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.earshot.experiments;
+
+import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One point of the grid: a value of every key, as text. */
+public final class Setting {
+    private final int index;
+    private final Map<Key, String> texts;
+    private final Parameters parameters;
+    private final Models models;
+
+    Setting(int index, Map<Key, String> texts, Parameters parameters, Models models) {
+        this.models = models;
+        this.index = index;
+        this.texts = Collections.unmodifiableMap(new LinkedHashMap<>(texts));
+        this.parameters = parameters;
+    }
+
+    /**
+     * This setting with other values for some keys, but not for the algorithm.
+     *
+     * @throws IllegalArgumentException if a value is wrong
+     */
+    public Setting with(Map<Key, String> others) {
+        Map<Key, String> changed = new LinkedHashMap<>(texts);
+        changed.putAll(others);
+        Parameters.Reading reading = new Parameters.Reading(changed, (text, n) -> protocol(), models);
+        Parameters read = reading.parameters();
+        reading.problems.forEach((key, problem) -> {
+            throw new IllegalArgumentException(key.word() + " is '" + changed.get(key) + "': " + problem);
+        });
+        return new Setting(index, changed, read, models);
+    }
+
+    /** Its place in the grid, counted from 0. */
+    public int index() {
+        return index;
+    }
+
+    /** The value of every key. */
+    public Map<Key, String> texts() {
+        return texts;
+    }
+
+    /** The algorithm. */
+    public Protocol<?> protocol() {
+        return parameters.protocol();
+    }
+
+    /** Where its classes and files come from. */
+    public Models models() {
+        return models;
+    }
+
+    /** Whether each process runs in a JVM of its own. */
+    public boolean isOnProcesses() {
+        return texts.get(Key.ENGINE).equals("processes");
+    }
+
+    /** Whether its runs are known not to affect each other. */
+    public boolean sharesNothing() {
+        return protocol().sharesNothing();
+    }
+
+    /** When a run is given up. */
+    public Duration limit() {
+        return parameters.limit();
+    }
+
+    /** The parsed values. */
+    public Parameters parameters() {
+        return parameters;
+    }
+
+    /** A line for each delay file that it reads: its name, and what was read from it. */
+    public List<String> filesRead() {
+        return Stream.of(Key.DELAY, Key.LATER_DELAY, Key.JOURNAL)
+                .flatMap(key -> models.summaries(texts.get(key), parameters.n()))
+                .distinct()
+                .toList();
+    }
+
+    /** The seed of a repetition. It depends only on what is run, not on threads or on the rest of the grid. */
+    public long seed(long base, int repetition) {
+        long hash = 0xcbf29ce484222325L;
+        for (Map.Entry<Key, String> entry : texts.entrySet()) {
+            if (parameters.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
+                continue;
+            }
+            String text = entry.getKey().word() + "=" + FormerDefaults.inSeed(entry.getKey(), entry.getValue()) + "\n";
+            for (int i = 0; i < text.length(); i++) {
+                hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
+            }
+        }
+        return mix(mix(hash + base) + repetition);
+    }
+
+    /** The finaliser of SplitMix64 (Steele, Lea, Flood, "Fast splittable pseudorandom number generators", 2014). */
+    private static long mix(long z) {
+        long x = z + 0x9e3779b97f4a7c15L;
+        x = (x ^ (x >>> 30)) * 0xbf58476d1ce4e5b9L;
+        x = (x ^ (x >>> 27)) * 0x94d049bb133111ebL;
+        return x ^ (x >>> 31);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.earshot.experiments.latency;
+
+import dev.earshot.experiments.table.Table;
+import dev.earshot.runtime.faults.Links;
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.text.TextFile;
+import dev.earshot.runtime.text.UserPaths;
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntFunction;
+
+/**
+ * The file that {@code measured(FILE, …)}, {@code trace(FILE, …)} or {@code matrix(FILE, …)} names, as its options say to read it.
+ *
+ * <p>Every method throws {@link IllegalArgumentException} if the file cannot be read so, or can mean two things. The
+ * message says where, and names the option that settles it.
+ */
+public final class DelayFile {
+    /** The most delays that a list may have; each takes eight bytes. */
+    static final int MAX_DELAYS = 20_000_000;
+
+    private static final TextFile.Limits LIST = new TextFile.Limits(1_000_000_000, MAX_DELAYS, 1_000_000);
+    private static final TextFile.Limits MATRIX = new TextFile.Limits(50_000_000, 500_000, 100_000);
+
+    /**
+     * The delays of a group.
+     *
+     * @param summary what was read, in one line, as in {@code 5 × 5, one way, 0.4 to 161 ms}
+     */
+    public record Reading(Links links, String summary) {}
+
+    private final Options options;
+    private final TextFile file;
+
+    private DelayFile(Options options, TextFile file) {
+        this.options = options;
+        this.file = file;
+    }
+
+    /** Whether the text of a delay names a file. */
+    public static boolean isNamedBy(String text) {
+        NamedValues call = NamedValues.of(text);
+        return !call.values().isEmpty()
+                && List.of("measured", "trace", "matrix").contains(call.name());
+    }
+
+    /** Checks the options and the limits, and reads no delay yet. */
+    public static DelayFile open(String text, Path directory) {
+        return open(text, directory, false);
+    }
+
+    /** The same; {@code former} reads it as 0.5.0 did, even where that was wrong. */
+    public static DelayFile open(String text, Path directory, boolean former) {
+        Options options = Options.of(text, former);
+        Path path = UserPaths.resolve(directory, options.file());
+        if (!Files.exists(path)) {
+            throw new IllegalArgumentException(
+                    "'" + options.file() + "' cannot be read as a text file; there is no file " + path.normalize());
+        }
+        return new DelayFile(options, TextFile.open(path, options.file(), options.isMatrix() ? MATRIX : LIST));
+    }
+
+    /** The file as the user named it. */
+    public String name() {
+        return file.name();
+    }
+
+    /** The number of lines. */
+    public long lines() {
+        return file.lines();
+    }
+
+    /** Reads the file; the result gives the delays of a group of n. */
+    public IntFunction<Reading> read() {
+        List<String> head = Table.head(file, options.skip().orElse(0));
+        if (head.stream().allMatch(String::isBlank)) {
+            throw new IllegalArgumentException(name() + " is empty");
+        }
+        boolean ping = PingOutput.is(head);
+        if (options.isMatrix() && ping) {
+            throw new IllegalArgumentException(name() + " is the output of ping or fping; read it with measured(…)");
+        } else if (options.isMatrix()) {
+            return new LinkDelays(MatrixReader.read(options.table(file, head), options), options)::of;
+        } else if (!ping && options.host().isPresent()) {
+            throw new IllegalArgumentException(
+                    "the option 'host' is for the output of ping and fping, and " + name() + " is a table");
+        }
+        Reading all = ping ? PingOutput.read(file, options) : ListReader.read(file, head, options);
+        return n -> all;
+    }
+
+    /** A hash of the text, whatever its encoding and line endings: the name-based UUID of its lines. */
+    public String identity() {
+        try (BufferedReader lines = new BufferedReader(file.reader())) {
+            MessageDigest md5 = MessageDigest.getInstance("MD5");
+            try (Writer digested = new BufferedWriter(new OutputStreamWriter(
+                    new DigestOutputStream(OutputStream.nullOutputStream(), md5), StandardCharsets.UTF_8))) {
+                String separator = "";
+                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                    digested.append(separator).append(line);
+                    separator = "\n";
+                }
+            }
+            // version 3 and the variant of RFC 9562, as UUID.nameUUIDFromBytes sets them
+            ByteBuffer hash = ByteBuffer.wrap(md5.digest());
+            long high = (hash.getLong() & ~0xF000L) | 0x3000L;
+            long low = (hash.getLong() & ~(3L << 62)) | (2L << 62);
+            return new UUID(high, low).toString();
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw TextFile.unreadable(name(), e);
+        }
+    }
+}

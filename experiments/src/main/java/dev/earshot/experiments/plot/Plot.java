@@ -1,0 +1,208 @@
+package dev.earshot.experiments.plot;
+
+import dev.earshot.experiments.plot.Panel.Series;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/**
+ * A plot of lines over numbers or categories. An infinite value is drawn as an unconnected cross at the upper edge. NaN
+ * points and non-finite ends of bars are omitted. Many lines are split into panels with the same axes. Long texts are
+ * wrapped, and what follows " · " in the title is a subtitle.
+ */
+public final class Plot {
+    /** The room right of the axes. */
+    static final int RIGHT = 16;
+
+    private static final String SUBTITLE = " · ";
+    private static final int WIDTH = 640;
+    private static final int MARGIN = 12;
+    private static final int TITLE_SIZE = 14;
+
+    /** The least room for a category. */
+    private static final int COLUMN = 18;
+
+    /** The most lines that one plot should have. It takes more, in more panels. */
+    public static final int MOST_SERIES = 8;
+
+    /** The most lines that a reader can tell apart in one panel. */
+    public static final int PANEL_SERIES = Panel.MAX_SERIES;
+
+    private final String title;
+    private final String xLabel;
+    private final String yLabel;
+    private final Map<String, List<Series>> panels = new LinkedHashMap<>();
+    private List<String> categories = List.of();
+    private boolean logX;
+    private boolean logY;
+    private boolean steps;
+    private Optional<Double> top = Optional.empty();
+
+    /** A value and the bounds of its interval, which may be infinite. */
+    public record Point(double x, double y, double low, double high) {
+        /** A value without an interval. */
+        public Point(double x, double y) {
+            this(x, y, y, y);
+        }
+    }
+
+    /** An empty plot with its title and what the axes show, with units. */
+    public Plot(String title, String xLabel, String yLabel) {
+        this.title = title;
+        this.xLabel = xLabel;
+        this.yLabel = yLabel;
+    }
+
+    /** The numbers 0, 1, … of the x axis stand for these. */
+    public Plot over(List<String> names) {
+        categories = List.copyOf(names);
+        return this;
+    }
+
+    /** The x axis is logarithmic if all values on it are above 0. */
+    public Plot logarithmicX() {
+        logX = true;
+        return this;
+    }
+
+    /** The y axis is logarithmic if all values on it are above 0. */
+    public Plot logarithmicY() {
+        logY = true;
+        return this;
+    }
+
+    /** Values hold up to the next point. */
+    public Plot inSteps() {
+        steps = true;
+        return this;
+    }
+
+    /** The y axis ends here. */
+    public Plot upTo(double most) {
+        top = Optional.of(most);
+        return this;
+    }
+
+    /** Adds a line. */
+    public Plot line(String name, List<Point> points) {
+        return line("", name, points);
+    }
+
+    /** Adds a line to the panel with this name. */
+    public Plot line(String panel, String name, List<Point> points) {
+        panels.computeIfAbsent(panel, key -> new ArrayList<>())
+                .add(new Series(
+                        name,
+                        points.stream()
+                                .filter(p -> Double.isFinite(p.x)
+                                        && (Double.isFinite(p.y) || p.y == Double.POSITIVE_INFINITY))
+                                .toList()));
+        return this;
+    }
+
+    /** Whether there is nothing to draw. */
+    public boolean isEmpty() {
+        return points().findAny().isEmpty();
+    }
+
+    /** The plot as an SVG document. */
+    public String svg() {
+        int width = Math.max(WIDTH, 120 + COLUMN * categories.size());
+        // the height is known only after drawing
+        double height = draw(new Svg(width, 0, title), width);
+        Svg svg = new Svg(width, height, title);
+        draw(svg, width);
+        return svg.toString();
+    }
+
+    /** The points as CSV, in the units of the axes. */
+    public String csv() {
+        StringBuilder text = new StringBuilder("panel,line," + quoted(xLabel) + "," + quoted(yLabel) + ",low,high\n");
+        panels.forEach((panel, lines) -> lines.forEach(line -> line.points()
+                .forEach(it -> text.append(String.join(
+                                ",",
+                                quoted(panel),
+                                quoted(line.name()),
+                                categories.isEmpty() ? plain(it.x) : quoted(categories.get((int) it.x)),
+                                plain(it.y),
+                                plain(it.low),
+                                plain(it.high)))
+                        .append('\n'))));
+        return text.toString();
+    }
+
+    private static String quoted(String text) {
+        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    }
+
+    private static String plain(double value) {
+        return Double.isFinite(value)
+                ? new BigDecimal(value, new MathContext(9)).stripTrailingZeros().toPlainString()
+                : value > 0 ? "inf" : "";
+    }
+
+    /** Gives the height that it took. */
+    private double draw(Svg svg, int width) {
+        double bottom = 2;
+        String[] parts = title.split(SUBTITLE, -1);
+        for (int i = 0; i < parts.length; i++) {
+            double size = i == 0 ? TITLE_SIZE * Labels.BOLD : Labels.SIZE;
+            String style = i == 0 ? "font-size=\"" + TITLE_SIZE + "\" font-weight=\"600\" " : "";
+            for (String line : Labels.wrap(parts[i], size, width - 2.0 * MARGIN)) {
+                bottom += 18;
+                svg.text(MARGIN, bottom, "start", style + "fill=\"#1d2126\"", line);
+            }
+        }
+        if (isEmpty()) {
+            svg.text(width / 2.0, bottom + 60, "middle", "fill=\"#5c6570\"", "nothing was measured");
+            return bottom + 120;
+        }
+        Axis y = yAxis();
+        Panel.Frame frame =
+                new Panel.Frame(xAxis(Panel.margin(yLabel, y), width - RIGHT), y, xLabel, yLabel, categories, steps);
+        bottom += 6;
+        for (Map.Entry<String, List<Series>> panel : panels.entrySet()) {
+            List<Series> lines = panel.getValue();
+            int count = (lines.size() + PANEL_SERIES - 1) / PANEL_SERIES;
+            for (int i = 0; i < count; i++) {
+                List<Series> part = lines.subList(i * lines.size() / count, (i + 1) * lines.size() / count);
+                bottom = new Panel(frame, panel.getKey(), part).draw(svg, bottom);
+            }
+        }
+        return bottom;
+    }
+
+    private Stream<Point> points() {
+        return panels.values().stream().flatMap(List::stream).flatMap(one -> one.points().stream());
+    }
+
+    private Axis xAxis(double left, double right) {
+        if (!categories.isEmpty()) {
+            return new Axis(-0.5, categories.size() - 0.5, left, right, false);
+        }
+        double least = points().mapToDouble(Point::x).min().orElseThrow();
+        double most = points().mapToDouble(Point::x).max().orElseThrow();
+        return Axis.around(least, most, left, right, logX && least > 0);
+    }
+
+    private Axis yAxis() {
+        // a bar that reaches 0 is cut off, and does not make the axis linear
+        boolean positive = logY && points().allMatch(p -> p.y > 0);
+        double[] values = points().flatMapToDouble(p -> DoubleStream.of(p.y, p.low, p.high))
+                .filter(Double::isFinite)
+                .filter(value -> value > 0 || !positive)
+                .toArray();
+        double least = DoubleStream.of(values).min().orElse(0);
+        double most = DoubleStream.of(values).max().orElse(1);
+        if (top.isPresent()) {
+            return new Axis(0, top.get() * 1.03, 1, 0, false);
+        }
+        return Axis.around(least, most, 1, 0, logY && least > 0);
+    }
+}

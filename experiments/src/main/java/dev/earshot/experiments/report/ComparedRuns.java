@@ -1,0 +1,145 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.run.AllInstances;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.Quantiles;
+import dev.earshot.experiments.statistics.Ratio;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+
+/** The runs of one setting in one folder, to be compared with those in another one. */
+public final class ComparedRuns {
+    private static final double TAIL = 0.9;
+
+    /** With fewer runs the tail would be the largest value. */
+    private static final int TAILED = 10;
+
+    final double[] latencies;
+    final double[] withinRuns;
+    final double[] decided;
+    final int refuted;
+    final Ratio throughput;
+    final Ratio medians;
+    private final List<String> outcomes;
+    private final Set<List<?>> stalls;
+    /** Whether the figures of single runs mislead, because they include a warm-up or are not independent. */
+    final boolean onlyPooled;
+    /** The seeds of the runs that share their random numbers. */
+    final Set<Long> shared;
+
+    private final Optional<Pool> pool;
+    private final boolean lacksHistograms;
+
+    /** Keeps of each run only what is compared. */
+    static final class Builder {
+        private final DoubleStream.Builder latencies = DoubleStream.builder();
+        private final DoubleStream.Builder withinRuns = DoubleStream.builder();
+        private final DoubleStream.Builder decided = DoubleStream.builder();
+        private int refuted;
+        boolean onlyPooled;
+        final AllInstances instances = new AllInstances();
+        final Set<List<?>> stalls = new HashSet<>();
+        private final Ratio medians = new Ratio();
+        private final List<String> outcomes = new ArrayList<>();
+        final Set<Long> shared = new HashSet<>();
+
+        /** @param part the part of its instances that the run decided */
+        void add(Run run, double part) {
+            latencies.add(run.measured().get(Metric.LATENCY));
+            withinRuns.add(run.measured().get(Metric.LATENCY_P99));
+            decided.add(part);
+            medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
+            outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
+                    + run.measured().get(Metric.THROUGHPUT));
+            refuted += run.measured().get(Metric.BROKEN) > 0 ? 1 : 0;
+        }
+
+        ComparedRuns build() {
+            return new ComparedRuns(this);
+        }
+    }
+
+    private ComparedRuns(Builder runs) {
+        this.latencies = present(runs.latencies);
+        this.withinRuns = present(runs.withinRuns);
+        this.decided = runs.decided.build().toArray();
+        this.refuted = runs.refuted;
+        this.throughput = runs.instances.throughput();
+        this.shared = runs.shared;
+        this.medians = runs.medians;
+        this.outcomes = runs.outcomes;
+        this.stalls = runs.stalls;
+        this.onlyPooled = runs.onlyPooled;
+        this.pool = runs.instances.pool();
+        this.lacksHistograms = runs.instances.lacksHistograms();
+    }
+
+    /** Whether these are the other's runs, and no timeout that has yet to expire could tell them apart. */
+    boolean repeats(ComparedRuns other) {
+        return outcomes.equals(other.outcomes)
+                && stalls.equals(other.stalls)
+                && (pool.isEmpty()
+                        || other.pool.isEmpty()
+                        || pool.get().all().text().equals(other.pool.get().all().text()));
+    }
+
+    /** The latencies of all instances; empty if there are none, or histograms are lacking. */
+    public Optional<Pool> pool() {
+        return pool;
+    }
+
+    /** Whether runs of an earlier release kept only the medians of their instances. */
+    public boolean lacksHistograms() {
+        return lacksHistograms;
+    }
+
+    /** All decisions over all the time, per second. */
+    public double throughput() {
+        return throughput.estimate();
+    }
+
+    private static double[] present(DoubleStream.Builder values) {
+        return values.build().filter(value -> !Double.isNaN(value)).toArray();
+    }
+
+    /** How many runs there are. */
+    public int runs() {
+        return decided.length;
+    }
+
+    /** The median over runs of the latency, infinite if it is undecided. */
+    public double median() {
+        return quantile(latencies, 0.5);
+    }
+
+    /** The quantile 0.9 over runs of the latency; not a number if there are fewer than ten. */
+    public double tail() {
+        return latencies.length < TAILED ? Double.NaN : quantile(latencies, TAIL);
+    }
+
+    /** The median over runs of the quantile 0.99 within each; not a number if runs have too few instances for one. */
+    public double tailWithin() {
+        return quantile(withinRuns, 0.5);
+    }
+
+    /** The fraction of the instances that was decided. */
+    public double decided() {
+        return Arrays.stream(decided).average().orElse(Double.NaN);
+    }
+
+    /** In how many runs a claim was false. */
+    public int refuted() {
+        return refuted;
+    }
+
+    private static double quantile(double[] values, double part) {
+        return values.length == 0 ? Double.NaN : Quantiles.of(values).at(part);
+    }
+}

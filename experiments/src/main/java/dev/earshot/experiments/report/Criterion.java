@@ -1,0 +1,53 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.statistics.Statistic;
+import java.util.Optional;
+
+/** The ways in which one set of runs can be worse than another. */
+public enum Criterion {
+    /** The median of latencies over runs. */
+    MEDIAN("slower"),
+    /** Their quantile 0.9. */
+    TAIL("slower in the tail"),
+    /** The median over runs of the 0.99 quantile within each run. */
+    TAIL_WITHIN("slower in the tail within runs"),
+    /** The fraction of the instances that is decided. */
+    DECIDED("less is decided"),
+    /** The runs in which a claim was false. */
+    REFUTED("more is refuted"),
+    /** The mean of all instances. */
+    MEAN(Statistic.MEAN),
+    /** The median of all instances. */
+    P50(Statistic.P50),
+    /** Their 0.9 quantile. */
+    P90(Statistic.P90),
+    /** Their 0.99 quantile. */
+    P99(Statistic.P99),
+    /** Their 0.999 quantile. */
+    P999(Statistic.P999),
+    /** All decisions over all the time. */
+    THROUGHPUT("lower throughput");
+
+    private final String words;
+    private final Statistic statistic;
+
+    Criterion(String words) {
+        this.words = words;
+        this.statistic = null;
+    }
+
+    Criterion(Statistic statistic) {
+        this.words = "higher " + statistic.name();
+        this.statistic = statistic;
+    }
+
+    /** The statistic of all instances that it compares, if any. */
+    public Optional<Statistic> statistic() {
+        return Optional.ofNullable(statistic);
+    }
+
+    /** The description of a regression by this criterion. */
+    public String words() {
+        return words;
+    }
+}

@@ -1,0 +1,343 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.plot.Plot;
+import dev.earshot.experiments.plot.Plot.Point;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.Latencies;
+import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.runtime.notation.NamedValues;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The plots of an experiment by the names of their files: figures along one key, a line for each setting of the others.
+ */
+final class Plots {
+    private static final int STEPS = 200;
+
+    private final Experiment experiment;
+    private final Key x;
+    /** Lines that go into one plot, by what the plot is for and what the line is for. */
+    private final Map<String, Map<String, List<SettingSummary>>> facets = new LinkedHashMap<>();
+
+    /** The keys by which the lines of a plot are split into panels, and those that tell the lines of a panel apart. */
+    private final List<Key> panelKeys;
+
+    private final List<Key> lineKeys;
+    private final boolean numeric;
+    private final boolean lacksHistograms;
+    private final List<String> xs;
+    private final Map<String, Plot> plots = new LinkedHashMap<>();
+
+    private Plots(Summary summary) {
+        this.experiment = summary.experiment();
+        this.x = experiment.x();
+        this.lacksHistograms = summary.lacksHistograms();
+        this.xs = experiment.axes().get(x);
+        this.numeric = xs.stream().allMatch(text -> number(text).isPresent());
+        List<Key> others = experiment.varied().stream().filter(key -> key != x).toList();
+        int split = 0;
+        while (lines(others.subList(split, others.size())) > Plot.MOST_SERIES) {
+            split++;
+        }
+        int inner = split;
+        while (inner < others.size() - 1 && lines(others.subList(inner, others.size())) > Plot.PANEL_SERIES) {
+            inner++;
+        }
+        this.panelKeys = others.subList(split, inner);
+        this.lineKeys = others.subList(inner, others.size());
+        for (SettingSummary setting : summary.settings()) {
+            facets.computeIfAbsent(label(setting, others.subList(0, split)), key -> new LinkedHashMap<>())
+                    .computeIfAbsent(label(setting, others.subList(split, others.size())), key -> new ArrayList<>())
+                    .add(setting);
+        }
+    }
+
+    private int lines(List<Key> keys) {
+        return keys.stream().mapToInt(key -> experiment.axes().get(key).size()).reduce(1, (a, b) -> a * b);
+    }
+
+    /** The plots, by the names of their files without endings. */
+    static Map<String, Plot> of(Summary summary) {
+        Plots plots = new Plots(summary);
+        plots.all();
+        return plots.plots;
+    }
+
+    /** The values of the keys in words, as in {@code n=3, loss=0.1}. */
+    static String label(SettingSummary setting, List<Key> keys) {
+        return keys.stream()
+                .map(key -> key == Key.PROTOCOL
+                        ? setting.setting().texts().get(key)
+                        : key.word() + "=" + setting.setting().texts().get(key))
+                .collect(Collectors.joining(", "));
+    }
+
+    private void all() {
+        int number = 0;
+        for (Map.Entry<String, Map<String, List<SettingSummary>>> facet : facets.entrySet()) {
+            number++;
+            String file = facets.size() == 1 ? "" : "-" + number;
+            String of = facet.getKey().isEmpty() ? "" : " · " + facet.getKey();
+            latencies(file, of, facet.getValue());
+            along(
+                    "decided" + file,
+                    "Part of the instances decided" + of,
+                    "part",
+                    facet.getValue(),
+                    SettingSummary::decided,
+                    1.0);
+            along(
+                    "rounds" + file,
+                    "Rounds to decide, median over runs" + of,
+                    "rounds",
+                    facet.getValue(),
+                    setting -> setting.quantile(Metric.ROUNDS, 0.5),
+                    null);
+            along(
+                    "messages" + file,
+                    "Messages per decision, median over runs" + of,
+                    "messages",
+                    facet.getValue(),
+                    setting -> setting.quantile(Metric.MESSAGES, 0.5),
+                    null);
+            along(
+                    "throughput" + file,
+                    "Decisions per second, over all runs" + of,
+                    "decisions/s",
+                    facet.getValue(),
+                    SettingSummary::throughput,
+                    null);
+            along(
+                    "timeouts" + file,
+                    "Part of the rounds closed by their timeout" + of,
+                    "part",
+                    facet.getValue(),
+                    Plots::closedByTimeout,
+                    1.0);
+            along(
+                    "good" + file,
+                    "Part of the instances in which a good phase was seen" + of,
+                    "part",
+                    facet.getValue(),
+                    SettingSummary::good,
+                    1.0);
+            predicates(file, of, facet.getValue());
+        }
+    }
+
+    private void latencies(String file, String of, Map<String, List<SettingSummary>> lines) {
+        if (lacksHistograms) {
+            along(
+                    "latency" + file,
+                    "Decision latency, median of run medians" + of,
+                    "ms",
+                    lines,
+                    setting -> setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis),
+                    null);
+        } else {
+            distribution(file, of, lines);
+            Statistic.REPORTED.forEach(statistic -> latency(statistic, file, of, lines));
+            along(
+                    "latency-max" + file,
+                    "Decision latency, maximum of all instances" + of,
+                    "ms",
+                    lines,
+                    setting -> setting.latencies()
+                            .map(pool -> pool.all().at(1) / 1e6)
+                            .map(max -> new Interval(max, max, max)),
+                    null);
+        }
+        if (!experiment.axes().get(Key.CHANGE_AT).equals(List.of("never"))) {
+            along(
+                    "after-change" + file,
+                    "Time to decide after the change, median over runs" + of,
+                    "ms",
+                    lines,
+                    setting -> setting.quantile(Metric.AFTER_CHANGE, 0.5).map(Plots::millis),
+                    null);
+        }
+    }
+
+    private void latency(Statistic statistic, String file, String of, Map<String, List<SettingSummary>> lines) {
+        List<Pool> pools = lines.values().stream()
+                .flatMap(List::stream)
+                .flatMap(it -> it.latencies().stream())
+                .toList();
+        String caveat = pools.stream().anyMatch(pool -> pool.hasTooFew(statistic))
+                ? " · too few samples for this quantile"
+                : pools.stream().anyMatch(pool -> pool.isLowerBound(statistic))
+                        ? " · a lower bound where instances are undecided"
+                        : "";
+        along(
+                "latency" + (statistic.equals(Statistic.P50) ? "" : "-" + statistic.key()) + file,
+                "Decision latency, " + statistic.name() + " of all instances" + of + caveat,
+                "ms",
+                lines,
+                setting -> setting.latencies().map(pool -> millis(pool.interval(statistic))),
+                null);
+    }
+
+    private static Interval millis(Interval nanos) {
+        return new Interval(nanos.low() / 1e6, nanos.estimate() / 1e6, nanos.high() / 1e6);
+    }
+
+    private static Optional<Interval> closedByTimeout(SettingSummary setting) {
+        double all = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
+        double part = setting.sum(Metric.TIMEOUT) / all;
+        return all == 0 ? Optional.empty() : Optional.of(new Interval(part, part, part));
+    }
+
+    private void along(
+            String file,
+            String title,
+            String unit,
+            Map<String, List<SettingSummary>> lines,
+            Function<SettingSummary, Optional<Interval>> figure,
+            Double top) {
+        Plot plot = plot(title, unit);
+        if (top != null) {
+            plot.upTo(top);
+        } else if (spread(lines, figure) > 30) {
+            plot.logarithmicY();
+        }
+        for (List<SettingSummary> line : lines.values()) {
+            plot.line(label(line.get(0), panelKeys), label(line.get(0), lineKeys), points(line, figure));
+        }
+        plots.put(file, plot);
+    }
+
+    private Plot plot(String title, String unit) {
+        boolean time = numeric && xs.stream().anyMatch(text -> text.matches(".*[sm]"));
+        Plot plot = new Plot(title, x.word() + (time ? " in ms" : ""), unit);
+        if (!numeric) {
+            return plot.over(xs);
+        }
+        double[] values = xs.stream()
+                .mapToDouble(text -> number(text).orElseThrow())
+                .sorted()
+                .toArray();
+        return values[0] > 0 && values[values.length - 1] / values[0] >= 10 ? plot.logarithmicX() : plot;
+    }
+
+    /** The ratio of the largest figure to the smallest. */
+    private static double spread(
+            Map<String, List<SettingSummary>> lines, Function<SettingSummary, Optional<Interval>> figure) {
+        double[] values = lines.values().stream()
+                .flatMap(List::stream)
+                .flatMap(setting -> figure.apply(setting).stream())
+                .mapToDouble(Interval::estimate)
+                .filter(Double::isFinite)
+                .sorted()
+                .toArray();
+        return values.length == 0 || values[0] <= 0 ? 1 : values[values.length - 1] / values[0];
+    }
+
+    private List<Point> points(List<SettingSummary> settings, Function<SettingSummary, Optional<Interval>> figure) {
+        List<Point> points = new ArrayList<>();
+        for (SettingSummary setting : settings) {
+            figure.apply(setting)
+                    .ifPresent(it -> points.add(new Point(at(setting), it.estimate(), it.low(), it.high())));
+        }
+        if (numeric) {
+            points.sort((a, b) -> Double.compare(a.x(), b.x()));
+        }
+        return points;
+    }
+
+    private double at(SettingSummary setting) {
+        String text = setting.setting().texts().get(x);
+        return numeric ? number(text).orElseThrow() : xs.indexOf(text);
+    }
+
+    /** A time in milliseconds, or a number. */
+    private static Optional<Double> number(String text) {
+        try {
+            return Optional.of(NamedValues.span(text).toNanos() / 1e6);
+        } catch (IllegalArgumentException e) {
+            try {
+                return Optional.of(NamedValues.number(text));
+            } catch (IllegalArgumentException none) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /** How often each predicate held, for each line of the facet if there are few. */
+    private void predicates(String file, String of, Map<String, List<SettingSummary>> lines) {
+        int number = 0;
+        for (Map.Entry<String, List<SettingSummary>> line : lines.entrySet()) {
+            number++;
+            String what = of + (line.getKey().isEmpty() ? "" : " · " + line.getKey());
+            Plot plot = plot("Part of the rounds in which a predicate held" + what, "part")
+                    .upTo(1);
+            Metric.PREDICATES.forEach((metric, name) -> plot.line(
+                    name, points(line.getValue(), setting -> setting.proportion(metric, Metric.ROUNDS_SEEN))));
+            plots.put("predicates" + file + (lines.size() == 1 ? "" : "-" + number), plot);
+        }
+    }
+
+    /** The distribution of latencies for the first values of the x axis, of each line. */
+    private void distribution(String file, String of, Map<String, List<SettingSummary>> lines) {
+        int number = 0;
+        for (Map.Entry<String, List<SettingSummary>> line : lines.entrySet()) {
+            number++;
+            String what = of + (line.getKey().isEmpty() ? "" : " · " + line.getKey());
+            Plot tail = new Plot("The tail of decision latencies" + what, "ms", "part that takes longer")
+                    .logarithmicX()
+                    .logarithmicY()
+                    .inSteps();
+            Plot plot = new Plot("Distribution of decision latencies" + what, "ms", "part of the instances")
+                    .inSteps()
+                    .logarithmicX()
+                    .upTo(1);
+            List<SettingSummary> settings = line.getValue();
+            for (int i = 0; i < Math.min(settings.size(), Plot.MOST_SERIES); i++) {
+                // as many lines as can be told apart, spread over all
+                int shown = Math.min(settings.size(), Plot.MOST_SERIES);
+                SettingSummary setting = settings.get(shown == 1 ? 0 : i * (settings.size() - 1) / (shown - 1));
+                String name = x.word() + "=" + setting.setting().texts().get(x);
+                setting.latencies().map(Pool::all).ifPresent(all -> {
+                    plot.line(name, ecdf(all));
+                    tail.line(name, tail(all, setting.setting().limit().toNanos()));
+                });
+            }
+            plots.put("tail" + file + (lines.size() == 1 ? "" : "-" + number), tail);
+            plots.put("ecdf" + file + (lines.size() == 1 ? "" : "-" + number), plot);
+        }
+    }
+
+    private static List<Point> ecdf(Latencies all) {
+        List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 0)));
+        long steps = Math.min(STEPS, all.count());
+        for (long i = 1; i <= steps; i++) {
+            points.add(new Point(all.at((double) i / steps) / 1e6, (double) i / steps));
+        }
+        return points;
+    }
+
+    /** Points at equal distances on the logarithmic axis of shares. Undecided instances keep the line up until the limit. */
+    private static List<Point> tail(Latencies all, long limit) {
+        double count = all.count();
+        List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 1)));
+        IntStream.rangeClosed(0, STEPS)
+                .mapToDouble(i -> all.at(1 - StrictMath.pow(count, -(double) i / STEPS)))
+                .map(nanos -> Math.min(nanos, all.longestDecided()))
+                .distinct()
+                .forEach(nanos -> points.add(new Point(nanos / 1e6, Math.max(1, all.above(nanos)) / count)));
+        points.add(new Point(
+                (all.undecided() > 0 ? limit : all.longestDecided()) / 1e6, Math.max(1, all.undecided()) / count));
+        points.removeIf(point -> point.x() == 0);
+        return points;
+    }
+}

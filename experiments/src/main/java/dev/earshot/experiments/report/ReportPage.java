@@ -1,0 +1,428 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Design;
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.plot.Plot;
+import dev.earshot.experiments.plot.Svg;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.statistics.Contrast;
+import dev.earshot.experiments.statistics.Contrast.Verdict;
+import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Spec.Assumption;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The report as one page that needs nothing else: no network, no scripts. It holds aggregates, so its size depends only
+ * on the grid.
+ */
+final class ReportPage {
+    /** Longer tables are not read; the rest is in summary.json. */
+    private static final int MOST_ROWS = 400;
+
+    private static final double TOLERANCE = 0.05;
+
+    private static final LatencyText LATENCY = new LatencyText(ReportPage::number);
+
+    private final Summary summary;
+    private final Experiment experiment;
+    private final Map<String, Plot> plots;
+    private final Map<String, String> environment;
+    private final StringBuilder out = new StringBuilder();
+
+    private ReportPage(Summary summary, Map<String, Plot> plots, Map<String, String> environment) {
+        this.summary = summary;
+        this.experiment = summary.experiment();
+        this.plots = plots;
+        this.environment = environment;
+    }
+
+    /** The page. */
+    static String of(Summary summary, Map<String, Plot> plots, Map<String, String> environment) {
+        ReportPage page = new ReportPage(summary, plots, environment);
+        page.write();
+        return page.out.toString();
+    }
+
+    private void write() {
+        out.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
+                .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
+                .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
+                        + " 'unsafe-inline'; img-src data:\">\n<link rel=\"icon\" href=\"data:,\">\n");
+        out.append("<title>")
+                .append(text(experiment.name()))
+                .append(" · Earshot</title>\n<style>")
+                .append(style())
+                .append("</style>\n</head>\n<body>\n<main>\n<p class=\"mark\">Earshot · experiment</p>\n<h1>");
+        out.append(text(experiment.name())).append("</h1>\n");
+        if (!experiment.question().isEmpty()) {
+            paragraph(experiment.question(), "question");
+        }
+        head();
+        best();
+        latencies();
+        plots();
+        table();
+        proved();
+        timeline();
+        setting();
+        out.append("</main>\n</body>\n</html>\n");
+    }
+
+    private void head() {
+        long undecided = summary.undecided();
+        long broken = summary.sum(Metric.BROKEN);
+        out.append("<ul class=\"tiles\">");
+        tile(summary.runs(), "runs");
+        tile(summary.settings().size(), "settings");
+        tile(summary.instances(), "instances");
+        tile(undecided, "undecided");
+        tile(broken, "with a false claim");
+        out.append("</ul>\n");
+        if (summary.sum(Metric.COLD) > 0) {
+            paragraph(
+                    summary.sum(Metric.COLD)
+                            + " runs on Akka were the first of their setting in their JVM, as the warm-up"
+                            + " did not come to them; their latencies have a part that is loading and compiling code.",
+                    "muted");
+        }
+        paragraph(
+                "Safety claims were monitored at the lock-step cuts of every simulated run"
+                        + (broken == 0 ? "; none was false. " : ". ")
+                        + "Reachable claims were not checked, and termination only where its good rounds occurred. "
+                        + "A latency lasts from the proposal of an instance until the last process that is up has a result;"
+                        + " an undecided one is longer than any. Latencies and throughput are over all instances after any warm-up."
+                        + " Bars and brackets are 95 % confidence intervals, with the run as the unit.",
+                "muted");
+    }
+
+    private void tile(long figure, String label) {
+        out.append("<li><b>").append(String.format(Locale.ROOT, "%,d", figure)).append("</b>");
+        out.append(label).append("</li>");
+    }
+
+    /**
+     * For each setting of the other keys the value of x that decided fastest, and whether another one may be as fast.
+     */
+    private void best() {
+        if (experiment.axes().get(experiment.x()).size() < 2) {
+            return;
+        }
+        List<Key> others = experiment.varied().stream()
+                .filter(key -> key != experiment.x())
+                .toList();
+        Map<String, List<SettingSummary>> groups = new LinkedHashMap<>();
+        summary.settings()
+                .forEach(setting -> groups.computeIfAbsent(Plots.label(setting, others), key -> new ArrayList<>())
+                        .add(setting));
+        out.append("<h2>Fastest ").append(text(experiment.x().word())).append("</h2>\n");
+        if (summary.lacksHistograms()) {
+            paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
+            return;
+        }
+        boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(Design.SHARED));
+        paragraph(
+                "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
+                        + ". Only settings that decided at least " + Fastest.DECIDED_PERCENT
+                        + " % of their instances are compared."
+                        + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
+                "muted");
+        out.append("<div class=\"wrapped\">");
+        open(
+                "setting",
+                experiment.x().word(),
+                "decided",
+                "mean latency, ms",
+                "ratio to the fastest",
+                "answer",
+                "lowest");
+        groups.values().stream()
+                .limit(Math.max(
+                        1, MOST_ROWS / experiment.axes().get(experiment.x()).size()))
+                .forEach(settings -> ranking(settings, others));
+        close();
+        out.append("</div>\n");
+    }
+
+    private void ranking(List<SettingSummary> settings, List<Key> others) {
+        Map<Setting, Contrast> ratios = Fastest.ratios(settings, Statistic.MEAN, TOLERANCE);
+        Map<Setting, String> lowest = new HashMap<>();
+        for (Statistic by : List.of(Statistic.MEAN, Statistic.P99)) {
+            Fastest.of(settings, by)
+                    .ifPresent(it -> lowest.merge(
+                            it.setting(),
+                            by.isMean() ? "mean" : "p99 of " + latency(it, by) + " ms",
+                            (a, b) -> a + ", " + b));
+        }
+        for (SettingSummary it : settings) {
+            Optional<Contrast> ratio = Optional.ofNullable(ratios.get(it.setting()));
+            row(
+                    others.isEmpty() ? "all" : Plots.label(it, others),
+                    valueOfX(it),
+                    share(it),
+                    latency(it, Statistic.MEAN),
+                    ratio.map(Contrast::text).orElse(""),
+                    ratio.map(ReportPage::answer).orElse("left out"),
+                    lowest.getOrDefault(it.setting(), ""));
+        }
+    }
+
+    private static String answer(Contrast ratio) {
+        Verdict verdict = ratio.verdict(TOLERANCE);
+        return verdict.words() + (verdict == Verdict.CANNOT_TELL ? ": " + ratio.remedy(TOLERANCE) : "");
+    }
+
+    private String valueOfX(SettingSummary setting) {
+        return setting.setting().texts().get(experiment.x());
+    }
+
+    /** Rounded down, so that 100 % means all. */
+    private static String share(SettingSummary setting) {
+        return number(Math.floor(1000 * setting.sum(Metric.DECIDED) / Math.max(1, setting.instances())) / 10) + " %";
+    }
+
+    private static String latency(SettingSummary setting, Statistic statistic) {
+        return setting.latencies()
+                .map(pool -> LATENCY.interval(pool, statistic))
+                .orElse("");
+    }
+
+    private void latencies() {
+        out.append("<h2>Latency of all instances, ms</h2>\n");
+        open("setting", "instances", "mean", "p50", "p90", "p99", "p99.9", "max");
+        for (SettingSummary setting : shown()) {
+            List<String> cells = new ArrayList<>(List.of(label(setting)));
+            cells.add(
+                    setting.latencies().map(pool -> number(pool.all().count())).orElse(""));
+            Statistic.REPORTED.forEach(statistic -> cells.add(latency(setting, statistic)));
+            cells.add(setting.latencies().map(LATENCY::max).orElse(""));
+            row(cells.toArray(String[]::new));
+        }
+        close();
+        summary.notes().forEach(note -> paragraph(note, "muted"));
+    }
+
+    private void plots() {
+        out.append("<h2>Plots</h2>\n<div class=\"plots\">\n");
+        plots.forEach((file, plot) -> out.append("<figure id=\"plot-")
+                .append(text(file))
+                .append("\">")
+                .append(plot.svg())
+                .append("</figure>\n"));
+        out.append("</div>\n");
+        paragraph(
+                "Each plot is an SVG file of its own in the folder plots beside this page, with its data as CSV.",
+                "muted");
+    }
+
+    private void table() {
+        out.append("<h2>Figures</h2>\n");
+        open(
+                "setting",
+                "runs",
+                "decided",
+                "median of run medians, ms",
+                "rounds",
+                "phases",
+                "messages per decision",
+                "algorithm + signals + notices",
+                "decisions/s",
+                "closed by timeout",
+                "late messages",
+                "early");
+        for (SettingSummary setting : shown()) {
+            double closings = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
+            row(
+                    label(setting),
+                    "" + setting.runs().size(),
+                    setting.decided().map(ReportPage::percent).orElse(""),
+                    setting.quantile(Metric.LATENCY, 0.5)
+                            .map(ReportPage::millis)
+                            .orElse(""),
+                    estimate(setting, Metric.ROUNDS),
+                    estimate(setting, Metric.PHASES),
+                    estimate(setting, Metric.MESSAGES),
+                    setting.messagesByPurpose(ReportPage::number),
+                    setting.throughput().map(it -> number(it.estimate())).orElse(""),
+                    closings == 0 ? "" : number(100 * setting.sum(Metric.TIMEOUT) / closings) + " %",
+                    number(setting.sum(Metric.LATE)),
+                    number(setting.sum(Metric.EARLY)));
+        }
+        close();
+        if (summary.settings().size() > MOST_ROWS) {
+            paragraph(
+                    "The first " + MOST_ROWS + " of " + summary.settings().size() + "; all are in summary.json.",
+                    "muted");
+        }
+    }
+
+    /** How many instances kept the assumptions, and so are covered by any proof of the claims. */
+    private void proved() {
+        out.append("<h2>What proofs say of these runs</h2>\n");
+        paragraph(
+                "The safety claims of an algorithm speak of instances that kept its assumptions in every round, and its"
+                        + " termination of those in which a good phase was seen. Whether they are proved for every number of"
+                        + " processes is what earshot verify answers. An instance can decide without a good phase.",
+                "muted");
+        open(
+                "setting",
+                "assumed of every round",
+                "instances that kept it",
+                "termination",
+                "instances with a good phase",
+                "rounds until it began",
+                "mean heard-of set",
+                "mean kernel");
+        for (SettingSummary setting : shown()) {
+            Spec<?> spec = setting.setting().protocol().spec();
+            String assumed = spec.assumptions().stream().map(Assumption::name).collect(Collectors.joining(" and "));
+            row(
+                    label(setting),
+                    assumed.isEmpty() ? "nothing" : assumed,
+                    setting.proportion(Metric.KEPT, Metric.WATCHED)
+                            .map(ReportPage::percent)
+                            .orElse("not looked at"),
+                    spec.terminations().isEmpty()
+                            ? "none stated"
+                            : spec.terminations().get(0).name(),
+                    setting.good().map(ReportPage::percent).orElse(""),
+                    setting.quantile(Metric.UNTIL_GOOD, 0.5)
+                            .map(it -> Double.isInfinite(it.estimate())
+                                    ? "none in the median instance"
+                                    : number(it.estimate()))
+                            .orElse(""),
+                    estimate(setting, Metric.HEARD),
+                    estimate(setting, Metric.KERNEL));
+        }
+        close();
+    }
+
+    private List<SettingSummary> shown() {
+        return summary.settings()
+                .subList(0, Math.min(MOST_ROWS, summary.settings().size()));
+    }
+
+    private String label(SettingSummary setting) {
+        String label = Plots.label(setting, experiment.varied());
+        return label.isEmpty() ? "all" : label;
+    }
+
+    private static String estimate(SettingSummary setting, Metric metric) {
+        return setting.quantile(metric, 0.5).map(it -> number(it.estimate())).orElse("");
+    }
+
+    private void timeline() {
+        Run run = summary.drawn().orElse(null);
+        if (run == null) {
+            return;
+        }
+        SettingSummary setting = summary.settings().get(run.setting());
+        out.append("<h2>One run to look at</h2>\n");
+        String label = Plots.label(setting, experiment.varied());
+        paragraph(
+                "The first instance, as far as there is room, of the run with the median latency"
+                        + (label.isEmpty() ? "" : " of " + label)
+                        + ", seed "
+                        + run.seed()
+                        + ". A lane is a process, a box a round, green if it was closed because enough was heard,"
+                        + " orange by its timeout, blue to catch up; a line is a message of a round that arrives, and a red"
+                        + " bar a result. Point at a box to see its heard-of set.",
+                "muted");
+        out.append("<figure class=\"wide\" id=\"timeline\">")
+                .append(Timeline.of(setting.setting(), run.seed()))
+                .append("</figure>\n");
+    }
+
+    private void setting() {
+        out.append("<h2>Setting</h2>\n");
+        open("key", "values");
+        experiment.namedAxes().forEach((key, values) -> row(key.word(), String.join(" · ", values)));
+        row(
+                "repetitions",
+                experiment.repetitions()
+                        + experiment
+                                .until()
+                                .map(it -> ", fewer where " + it.statistic().name() + " is known within "
+                                        + number(100 * it.within()) + " %")
+                                .orElse(""));
+        row("seed", "" + experiment.seed());
+        environment.forEach(this::row);
+        close();
+    }
+
+    private void open(String... headers) {
+        out.append("<div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
+        for (String header : headers) {
+            out.append("<th scope=\"col\">").append(text(header)).append("</th>");
+        }
+        out.append("</tr></thead><tbody>\n");
+    }
+
+    private void row(String... fields) {
+        out.append("<tr>");
+        for (String field : fields) {
+            out.append("<td>").append(text(field)).append("</td>");
+        }
+        out.append("</tr>\n");
+    }
+
+    private void close() {
+        out.append("</tbody></table></div>\n");
+    }
+
+    private void paragraph(String words, String style) {
+        out.append("<p class=\"")
+                .append(style)
+                .append("\">")
+                .append(text(words))
+                .append("</p>\n");
+    }
+
+    private static String text(String words) {
+        return Svg.escaped(words);
+    }
+
+    private static String millis(Interval nanos) {
+        String estimate = number(nanos.estimate() / 1e6);
+        return nanos.isBounded()
+                ? estimate + " [" + number(nanos.low() / 1e6) + ", " + number(nanos.high() / 1e6) + "]"
+                : estimate;
+    }
+
+    private static String percent(Interval part) {
+        return number(100 * part.estimate()) + " % [" + number(100 * part.low()) + ", " + number(100 * part.high())
+                + "]";
+    }
+
+    private static String number(double value) {
+        if (Double.isInfinite(value)) {
+            return value > 0 ? "∞" : "−∞";
+        }
+        return Math.abs(value) >= 1000 || value == Math.rint(value)
+                ? String.format(Locale.ROOT, "%,.0f", value)
+                : String.format(Locale.ROOT, "%.3g", value);
+    }
+
+    private static String style() {
+        try (InputStream in = ReportPage.class.getResourceAsStream("report.css")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the style sheet cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.AllInstances;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.Proportion;
+import dev.earshot.experiments.statistics.Quantiles;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Aggregates the runs of one setting. Runs are independent of each other, but the events within a run are not, so all
+ * intervals treat each run as a cluster.
+ *
+ * @param setting the setting
+ * @param runs its runs, in the order of repetitions
+ * @param latencies of all their instances after the warm-up; empty if there are none, or histograms are lacking
+ * @param throughput all their decisions over all their time, per second
+ * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
+ */
+public record SettingSummary(
+        Setting setting,
+        List<Run> runs,
+        Optional<Pool> latencies,
+        Optional<Interval> throughput,
+        boolean lacksHistograms) {
+    /** Copies the list. */
+    public SettingSummary {
+        runs = List.copyOf(runs);
+    }
+
+    /** Summarises these runs of the setting. */
+    public static SettingSummary of(Setting setting, List<Run> runs) {
+        AllInstances all = AllInstances.of(setting, runs);
+        return new SettingSummary(setting, runs, all.pool(), all.throughput().interval(), all.lacksHistograms());
+    }
+
+    /** Whether it decided enough of its instances to be ranked. */
+    public boolean decides() {
+        return 100 * sum(Metric.DECIDED) >= Fastest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
+    }
+
+    /** The figure of every run that has it. */
+    public double[] values(Metric metric) {
+        return values(runs, metric);
+    }
+
+    private static double[] values(List<Run> runs, Metric metric) {
+        return runs.stream()
+                .mapToDouble(run -> run.measured().get(metric))
+                .filter(value -> !Double.isNaN(value))
+                .toArray();
+    }
+
+    /** A quantile of the figure over the runs with its 95 % interval; nothing if no run has it. */
+    public Optional<Interval> quantile(Metric metric, double part) {
+        double[] values = values(metric);
+        return values.length == 0
+                ? Optional.empty()
+                : Optional.of(Quantiles.of(values).interval(part));
+    }
+
+    /** The algorithm's messages, the signals and the notices, of the run with the median number of messages. */
+    public String messagesByPurpose(DoubleFunction<String> number) {
+        double median = quantile(Metric.MESSAGES, 0.5).map(Interval::estimate).orElse(Double.NaN);
+        return runs.stream()
+                .map(Run::measured)
+                .filter(run -> run.get(Metric.MESSAGES) == median && run.get(Metric.SIGNALS) >= 0)
+                .limit(1)
+                .flatMap(run -> Stream.of(Metric.ALGORITHM_MESSAGES, Metric.SIGNALS, Metric.NOTICES)
+                        .map(run::get))
+                .map(number::apply)
+                .collect(Collectors.joining(" + "));
+    }
+
+    /** The sum over the runs. */
+    public double sum(Metric metric) {
+        double sum = 0;
+        for (double value : values(metric)) {
+            sum += value;
+        }
+        return sum;
+    }
+
+    /** The planned number of instances, over all runs. */
+    public long instances() {
+        return (long) Arrays.stream(planned()).sum();
+    }
+
+    private double[] planned() {
+        return setting.parameters().design().duration() > 0
+                ? values(Metric.PROPOSED)
+                : runs.stream()
+                        .mapToDouble(run -> setting.parameters().instances())
+                        .toArray();
+    }
+
+    /** The fraction of the planned instances that were decided. */
+    public Optional<Interval> decided() {
+        return Proportion.ofGroups(values(Metric.DECIDED), planned());
+    }
+
+    /** The ratio of the first count to the second, with its 95 % interval; empty if the second is zero. */
+    public Optional<Interval> proportion(Metric some, Metric all) {
+        List<Run> having = runs.stream()
+                .filter(run -> !Double.isNaN(run.measured().get(some)))
+                .toList();
+        return Proportion.ofGroups(values(having, some), values(having, all));
+    }
+
+    /** The fraction of the watched instances with a good phase; nothing if the algorithm states no termination. */
+    public Optional<Interval> good() {
+        return proportion(Metric.GOOD, Metric.WATCHED);
+    }
+
+    /**
+     * A high quantile; empty if less than one run lies beyond it, since it would then be just the maximum of a few
+     * values.
+     */
+    public Optional<Interval> tail(Metric metric, double part) {
+        return values(metric).length * (1 - part) < 1 - 1e-9 ? Optional.empty() : quantile(metric, part);
+    }
+
+    /** A run in the middle: that whose latency is nearest to the median from below. */
+    Run typical() {
+        List<Run> sorted = runs.stream()
+                .sorted((a, b) -> Double.compare(
+                        a.measured().get(Metric.LATENCY), b.measured().get(Metric.LATENCY)))
+                .toList();
+        return sorted.get((sorted.size() - 1) / 2);
+    }
+}

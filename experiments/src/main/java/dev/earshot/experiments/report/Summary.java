@@ -1,0 +1,248 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.Rows;
+import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.Statistic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What an experiment found.
+ *
+ * @param experiment what was run
+ * @param settings its settings with their runs, in the order of the grid
+ */
+public record Summary(Experiment experiment, List<SettingSummary> settings) {
+    /** The version of {@link #data}; it changes when a member changes its meaning or is removed. */
+    public static final int VERSION = 1;
+
+    /** Figures of which the median over runs is given. */
+    private static final List<Metric> MEDIANS = List.of(
+            Metric.FIRST,
+            Metric.AFTER_CHANGE,
+            Metric.ROUNDS,
+            Metric.PHASES,
+            Metric.MESSAGES,
+            Metric.ALGORITHM_MESSAGES,
+            Metric.SIGNALS,
+            Metric.NOTICES,
+            Metric.TIMEOUT_MEAN,
+            Metric.THROUGHPUT,
+            Metric.HEARD,
+            Metric.KERNEL,
+            Metric.UNTIL_GOOD);
+
+    private static final List<Metric> SUMS = List.of(
+            Metric.PROPOSED,
+            Metric.DECIDED,
+            Metric.ENOUGH,
+            Metric.TIMEOUT,
+            Metric.CATCH_UP,
+            Metric.LATE,
+            Metric.EARLY,
+            Metric.WATCHED,
+            Metric.KEPT,
+            Metric.GOOD,
+            Metric.ROUNDS_SEEN,
+            Metric.BROKEN,
+            Metric.COLD,
+            Metric.CUT_OFF);
+
+    /** Copies the list. */
+    public Summary {
+        settings = List.copyOf(settings);
+    }
+
+    /** Summarises these runs of the experiment. */
+    public static Summary of(Experiment experiment, List<Run> runs) {
+        List<SettingSummary> settings = new ArrayList<>();
+        for (Setting setting : experiment.settings()) {
+            settings.add(SettingSummary.of(
+                    setting,
+                    runs.stream()
+                            .filter(run -> run.setting() == setting.index())
+                            .toList()));
+        }
+        return new Summary(experiment, settings);
+    }
+
+    /** The number of runs. */
+    public int runs() {
+        return settings.stream().mapToInt(setting -> setting.runs().size()).sum();
+    }
+
+    /** The first run in which a claim was false. */
+    public Optional<Run> broken() {
+        return settings.stream()
+                .flatMap(setting -> setting.runs().stream())
+                .filter(run -> run.measured().get(Metric.BROKEN) > 0)
+                .findFirst();
+    }
+
+    /** The simulated run that the report draws: the median one of the median setting. */
+    public Optional<Run> drawn() {
+        List<SettingSummary> decided = settings.stream()
+                .filter(setting -> !setting.setting().parameters().real() && Double.isFinite(median(setting)))
+                .sorted(Comparator.comparingDouble(Summary::median))
+                .toList();
+        return decided.isEmpty()
+                ? Optional.empty()
+                : Optional.of(decided.get(decided.size() / 2).typical());
+    }
+
+    private static double median(SettingSummary setting) {
+        return setting.quantile(Metric.LATENCY, 0.5).map(Interval::estimate).orElse(Double.POSITIVE_INFINITY);
+    }
+
+    /** The planned number of instances, over all runs. */
+    public long instances() {
+        return settings.stream().mapToLong(SettingSummary::instances).sum();
+    }
+
+    /** How many of them were not decided. */
+    public long undecided() {
+        return instances() - sum(Metric.DECIDED);
+    }
+
+    /** The sum over all settings. */
+    public long sum(Metric metric) {
+        return (long)
+                settings.stream().mapToDouble(setting -> setting.sum(metric)).sum();
+    }
+
+    /** All of it as data: maps, lists, strings, numbers and null; infinite values become null. */
+    public Map<String, Object> data() {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("version", VERSION);
+        data.put("name", experiment.name());
+        data.put("question", experiment.question());
+        data.put("seed", experiment.seed());
+        data.put("repetitions", experiment.repetitions());
+        data.put(
+                "until",
+                experiment
+                        .until()
+                        .map(it -> it.statistic().name() + " within " + Rows.number(100 * it.within()) + "%")
+                        .orElse(null));
+        data.put("x", experiment.x().word());
+        Map<String, Object> axes = new LinkedHashMap<>();
+        experiment.namedAxes().forEach((key, values) -> axes.put(key.word(), values));
+        data.put("axes", axes);
+        data.put("confidence", 0.95);
+        data.put("runs", runs());
+        data.put("cells", settings.stream().map(this::data).toList());
+        return data;
+    }
+
+    private Map<String, Object> data(SettingSummary setting) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        Map<String, Object> values = new LinkedHashMap<>();
+        experiment
+                .namedAxes()
+                .keySet()
+                .forEach(key -> values.put(key.word(), setting.setting().texts().get(key)));
+        data.put("setting", values);
+        data.put("runs", setting.runs().size());
+        data.put("instances", setting.instances());
+        for (Metric metric : SUMS) {
+            data.put(metric.column(), (long) setting.sum(metric));
+        }
+        data.put("decided_fraction", interval(setting.decided()));
+        Map<String, Object> latency = new LinkedHashMap<>();
+        latency.put("p50", interval(setting.quantile(Metric.LATENCY, 0.5)));
+        latency.put("p90", interval(setting.tail(Metric.LATENCY, 0.9)));
+        latency.put("p99", interval(setting.tail(Metric.LATENCY, 0.99)));
+        data.put(Metric.LATENCY.column(), latency);
+        data.put(Metric.LATENCY_P99.column(), interval(setting.quantile(Metric.LATENCY_P99, 0.5)));
+        for (Metric metric : MEDIANS) {
+            data.put(metric.column(), interval(setting.quantile(metric, 0.5)));
+        }
+        data.put("kept_fraction", interval(setting.proportion(Metric.KEPT, Metric.WATCHED)));
+        data.put("good_fraction", interval(setting.good()));
+        Map<String, Object> predicates = new LinkedHashMap<>();
+        Metric.PREDICATES.forEach(
+                (metric, name) -> predicates.put(name, interval(setting.proportion(metric, Metric.ROUNDS_SEEN))));
+        data.put("predicates", predicates);
+        data.put("instance_latency_ns", setting.latencies().map(Summary::data).orElse(null));
+        data.put("decisions_per_s", interval(setting.throughput()));
+        return data;
+    }
+
+    /** The latencies of all instances as data. */
+    public static Map<String, Object> data(Pool pool) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("count", pool.all().count());
+        data.put("undecided", pool.all().undecided());
+        Statistic.REPORTED.forEach(statistic -> data.put(statistic.key(), data(pool, statistic)));
+        data.put("mean_at_least", pool.estimate(Statistic.MEAN));
+        data.put("max", finite(pool.all().at(1)));
+        return data;
+    }
+
+    /** One statistic of them as data. */
+    public static Map<String, Object> data(Pool pool, Statistic statistic) {
+        Map<String, Object> data = interval(Optional.of(pool.interval(statistic)));
+        if (pool.isLowerBound(statistic)) {
+            data.put("estimate", null);
+        }
+        data.put("too_few", pool.hasTooFew(statistic));
+        return data;
+    }
+
+    /** Whether some runs are of a release that kept only the medians of their instances. */
+    public boolean lacksHistograms() {
+        return settings.stream().anyMatch(SettingSummary::lacksHistograms);
+    }
+
+    /** What a table of latencies must explain: its marks, and its empty cells. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>(LatencyText.legend(
+                settings.stream().flatMap(it -> it.latencies().stream()).toList(), Statistic.REPORTED));
+        if (lacksHistograms()) {
+            notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
+        }
+        if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
+            notes.add("where latencies are missing, the warm-up took all instances; shorten it, or raise instances");
+        }
+        experiment.until().ifPresent(rule -> {
+            long open = settings.stream()
+                    .filter(it -> it.runs().size() == experiment.repetitions())
+                    .flatMap(it -> it.latencies().stream())
+                    .filter(pool -> !rule.holds(pool))
+                    .count();
+            if (open > 0) {
+                notes.add(
+                        "until was not reached in " + open + " of " + settings.size() + " settings; raise repetitions");
+            }
+        });
+        if (sum(Metric.CUT_OFF) > 0) {
+            notes.add("limit is too short: runs were still deciding when it cut off " + sum(Metric.CUT_OFF) + " of "
+                    + instances() + " instances, which latencies leave out; raise limit, or give a duration");
+        }
+        return notes;
+    }
+
+    private static Map<String, Object> interval(Optional<Interval> found) {
+        if (found.isEmpty()) {
+            return null;
+        }
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("low", finite(found.get().low()));
+        data.put("estimate", finite(found.get().estimate()));
+        data.put("high", finite(found.get().high()));
+        return data;
+    }
+
+    private static Double finite(double value) {
+        return Double.isInfinite(value) ? null : (Double) value;
+    }
+}

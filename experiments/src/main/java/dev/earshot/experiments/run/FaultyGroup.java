@@ -1,0 +1,114 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.Setting;
+import dev.earshot.runtime.akka.Group;
+import dev.earshot.runtime.akka.GroupBuilder;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.faults.Incident;
+import dev.earshot.runtime.faults.Operated;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A recorded and watched group on Akka, with the faults of one setting. */
+public final class FaultyGroup implements AutoCloseable {
+    private final Group<Object, Object> group;
+    private final List<Incident> incidents;
+    private final AtomicReference<PidSet> crashed = new AtomicReference<>(PidSet.empty());
+    private final ScheduledExecutorService operator = Executors.newSingleThreadScheduledExecutor();
+
+    FaultyGroup(Parameters parameters, Parameters.Drawn drawn, Faults faults, long coins, int mostInstances) {
+        this.incidents = drawn.incidents();
+        GroupBuilder<Object, Object> builder = Group.ofAny(parameters.n(), parameters.protocol());
+        parameters.suspectAfter().ifPresentOrElse(builder::suspectAfter, builder::neverSuspect);
+        this.group = builder.policy(parameters.policy())
+                .faults(faults.network(parameters.network()).clocks(drawn.clocks()))
+                .seed(coins)
+                .mostInstances(mostInstances)
+                .recorded()
+                .watched()
+                .start();
+    }
+
+    /**
+     * Starts a group.
+     *
+     * @param seed the seed of coins and random faults
+     * @param mostInstances that are live at a process, as in {@link
+     *     dev.earshot.runtime.akka.GroupBuilder#mostInstances}
+     * @throws dev.earshot.runtime.core.RefusedException if the algorithm cannot be run like this
+     */
+    public static FaultyGroup start(Setting setting, long seed, int mostInstances) {
+        return new FaultyGroup(
+                setting.parameters(), setting.parameters().draw(seed), Faults.seeded(seed), seed, mostInstances);
+    }
+
+    /**
+     * Runs the setting briefly to load the code, and discards the result. Class loading delays a JVM's first messages,
+     * and a synchronous algorithm mistakes that for crashes.
+     *
+     * @throws dev.earshot.runtime.core.RefusedException if the algorithm cannot be run like this
+     */
+    public static void rehearse(Setting setting, long seed) throws InterruptedException {
+        new RealRun(setting.parameters().brief(), seed).run();
+    }
+
+    /** The group. */
+    public Group<Object, Object> group() {
+        return group;
+    }
+
+    /** Starts injecting the planned faults, each at its time. Faults due at time 0 have happened when this returns. */
+    public void begin() {
+        Target target = new Target(group, crashed);
+        for (Incident incident : incidents) {
+            if (incident.at() == 0) {
+                incident.on(target);
+            } else {
+                operator.schedule(() -> incident.on(target), incident.at(), TimeUnit.NANOSECONDS);
+            }
+        }
+    }
+
+    /** The processes that have crashed so far. Without journals, they are lost to the instances of that time. */
+    public PidSet crashed() {
+        return crashed.get();
+    }
+
+    /** Stops the group. */
+    @Override
+    public void close() {
+        operator.shutdownNow();
+        group.close();
+    }
+
+    /** The group as a target of fault injection. */
+    private record Target(Group<?, ?> group, AtomicReference<PidSet> crashed) implements Operated {
+        @Override
+        public void crash(int process) {
+            crashed.updateAndGet(it -> it.with(Pid.of(process)));
+            group.crash(Pid.of(process));
+        }
+
+        @Override
+        public void restart(int process) {
+            group.restart(Pid.of(process));
+        }
+
+        @Override
+        public void pause(int process, long nanos) {
+            group.pause(Pid.of(process), Duration.ofNanos(nanos));
+        }
+
+        @Override
+        public Faults faults() {
+            return group.faults();
+        }
+    }
+}

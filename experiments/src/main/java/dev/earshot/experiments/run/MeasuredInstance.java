@@ -1,0 +1,119 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.member.Instance;
+import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.monitor.CutWatch;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.List;
+import java.util.Optional;
+
+/** One instance of a simulated run: when its processes had results, what they heard, and whether claims held. */
+final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P> {
+    final long number;
+    final long proposed;
+    final List<Object> inputs;
+    final RoundCounts<P> counts;
+
+    private final Simulation<P> simulation;
+    private final CutWatch<P> watch;
+    private final RunObserver<P> observer;
+    private int missing;
+    private int results;
+    private int lastProcess;
+    private double first = Double.POSITIVE_INFINITY;
+    private long last;
+    private ProcessFailure failure;
+    private int failed;
+
+    /**
+     * An instance that is proposed now.
+     *
+     * @param also observes it, too; null for nobody
+     */
+    MeasuredInstance(
+            long number, Protocol<P> protocol, List<Object> inputs, Simulation<P> simulation, RunObserver<P> also) {
+        this.number = number;
+        this.inputs = inputs;
+        this.simulation = simulation;
+        this.proposed = simulation.now();
+        this.missing = inputs.size();
+        this.counts = new RoundCounts<>(inputs.size());
+        this.watch = CutWatch.asking(protocol, inputs);
+        RunObserver<P> watched = RunObserver.both(counts, watch);
+        this.observer = also == null ? watched : RunObserver.both(watched, also);
+    }
+
+    @Override
+    public void output(int process, int round, Object value) {
+        results++;
+        last = simulation.now();
+        lastProcess = process;
+        first = Math.min(first, last);
+        told();
+    }
+
+    @Override
+    public void learned(int process, int from, Object value) {
+        output(process, 0, value);
+    }
+
+    @Override
+    public void failed(int process, ProcessFailure thrown) {
+        failedLater(process, thrown);
+        told();
+    }
+
+    @Override
+    public void failedLater(int process, ProcessFailure thrown) {
+        failure = thrown;
+        failed = process;
+    }
+
+    @Override
+    public void absent(int process) {
+        told();
+    }
+
+    private void told() {
+        if (--missing == 0) {
+            simulation.over(number);
+        }
+    }
+
+    /** Whether every process has told what became of it. */
+    boolean isOver() {
+        return missing <= 0;
+    }
+
+    @Override
+    public RunObserver<? super P> observer() {
+        return observer;
+    }
+
+    Optional<ProcessFailure> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    Optional<BrokenRun> broken() {
+        return watch.broken().or(() -> failure().map(thrown -> watch.undefined(Pid.of(failed), thrown)));
+    }
+
+    /** Tells the totals what came of it, at the end of the run. */
+    void addTo(RunTotals totals, long change) {
+        watch.finish();
+        if (isOver() && results > 0 && failure == null) {
+            totals.decided(number, proposed, first, last, counts.executed(lastProcess), change);
+        } else {
+            totals.undecided(number, proposed, first, change);
+        }
+        totals.looked(counts, watch.facts());
+        if (broken().isPresent()) {
+            totals.broken();
+        }
+    }
+}

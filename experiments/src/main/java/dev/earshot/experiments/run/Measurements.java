@@ -1,0 +1,149 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.statistics.Latencies;
+import dev.earshot.experiments.statistics.Tally;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The measurements of one run; a missing value is NaN. */
+public final class Measurements {
+    private static final String HISTOGRAM = "latency_histogram";
+
+    private static final String SERIES = "time_series";
+
+    /** The place of the histogram, with which the columns of 0.5.0 end. */
+    static final int HISTOGRAM_AT = Metric.MEASURED.ordinal() + 1;
+
+    /** The names under which they are stored. */
+    public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES);
+
+    private static final Map<String, Metric> METRICS =
+            Stream.of(Metric.values()).collect(Collectors.toMap(Metric::column, metric -> metric));
+    private static final Set<Metric> QUANTILES = Set.of(
+            Metric.LATENCY, Metric.LATENCY_P99, Metric.FIRST, Metric.AFTER_CHANGE, Metric.ROUNDS, Metric.UNTIL_GOOD);
+
+    private final double[] values = new double[METRICS.size()];
+    private Latencies histogram;
+    private TimeSeries series;
+    private List<String> rows = List.of();
+
+    /** Creates empty measurements. */
+    public Measurements() {
+        Arrays.fill(values, Double.NaN);
+    }
+
+    /**
+     * Reads the {@link #texts} of these columns; unknown ones are ignored.
+     *
+     * @throws NumberFormatException if a text is no such value
+     */
+    public static Measurements parse(List<String> columns, List<String> texts) {
+        Measurements measured = new Measurements();
+        for (int i = 0; i < columns.size(); i++) {
+            String text = texts.get(i);
+            Metric metric = METRICS.get(columns.get(i));
+            if (!text.isEmpty() && metric != null) {
+                measured.set(metric, Rows.parse(text));
+            } else if (!text.isEmpty() && columns.get(i).equals(HISTOGRAM)) {
+                measured.histogram = Latencies.parse(text);
+            } else if (!text.isEmpty() && columns.get(i).equals(SERIES)) {
+                measured.series = TimeSeries.parse(text);
+            }
+        }
+        return measured;
+    }
+
+    /** Whether these columns are all known, and include those of 0.4.0. */
+    public static boolean canRead(List<String> columns) {
+        return COLUMNS.containsAll(columns)
+                && Stream.of(Metric.values())
+                        .filter(Metric::isOriginal)
+                        .map(Metric::column)
+                        .allMatch(columns::contains);
+    }
+
+    /** The stored form: a text for each of the {@link #COLUMNS}. */
+    public List<String> texts() {
+        return inOrder(
+                metric -> Rows.number(get(metric)),
+                histogram == null ? "" : histogram.text(),
+                series == null ? "" : series.text());
+    }
+
+    private static List<String> inOrder(Function<Metric, String> text, String histogram, String series) {
+        List<String> texts =
+                new ArrayList<>(Stream.of(Metric.values()).map(text).toList());
+        texts.add(HISTOGRAM_AT, histogram);
+        texts.add(series);
+        return List.copyOf(texts);
+    }
+
+    /** The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. */
+    int layout() {
+        return histogram == null ? 1 : Double.isNaN(get(Metric.CUT_OFF)) ? 2 : 3;
+    }
+
+    /** The course of the run; empty unless it had a duration. */
+    public Optional<TimeSeries> series() {
+        return Optional.ofNullable(series);
+    }
+
+    Measurements series(TimeSeries course) {
+        series = course;
+        return this;
+    }
+
+    /** The value. */
+    public double get(Metric metric) {
+        return values[metric.ordinal()];
+    }
+
+    /** Adds a value, or replaces it. */
+    public Measurements set(Metric metric, double value) {
+        values[metric.ordinal()] = value;
+        return this;
+    }
+
+    /** The latencies after the warm-up; empty for a run of 0.4.0 or before. */
+    public Optional<Latencies> histogram() {
+        return Optional.ofNullable(histogram);
+    }
+
+    Measurements histogram(Latencies latencies) {
+        histogram = latencies;
+        return this;
+    }
+
+    /** A row for each instance of a real-time run, if they were asked for. */
+    public List<String> rows() {
+        return rows;
+    }
+
+    /** Sets these rows. */
+    public Measurements rows(List<String> ofInstances) {
+        rows = List.copyOf(ofInstances);
+        return this;
+    }
+
+    /** Whether these are the figures of a stored run, as far as it has them. */
+    boolean repeats(Measurements stored) {
+        if (stored.histogram != null && (histogram == null || !histogram.text().equals(stored.histogram.text()))) {
+            return false;
+        }
+        // runs without a histogram have exact quantiles of any number of instances
+        boolean rounded = stored.histogram == null && get(Metric.PROPOSED) > Tally.EXACT;
+        return Stream.of(Metric.values())
+                .filter(metric -> metric.isOriginal() || !Double.isNaN(stored.get(metric)))
+                .allMatch(metric -> Double.compare(get(metric), stored.get(metric)) == 0
+                        || (rounded
+                                && QUANTILES.contains(metric)
+                                && Math.abs(get(metric) / stored.get(metric) - 1) <= Tally.ERROR));
+    }
+}

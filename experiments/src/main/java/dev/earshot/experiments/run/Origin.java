@@ -1,0 +1,93 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.specs.lockstep.CodeIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Where runs come from: the experiment, its code, and the machine where that matters. */
+public final class Origin {
+    /** What stands before the name of each code or file. */
+    static final String CONTENT_OF = "content of ";
+
+    /** Hashed on first use, and once. */
+    private static final class Code {
+        static final String HASH = CodeIdentity.ofEarshot(ExperimentRunner.class);
+    }
+
+    private Origin() {}
+
+    /** The hash of Earshot's code that makes the runs of experiments. */
+    static String earshot() {
+        return Code.HASH;
+    }
+
+    /**
+     * A text that two experiments share if runs of one are runs of the other; how many runs there are does not matter.
+     */
+    static String of(Experiment experiment) {
+        return of(experiment, machine(), earshot(), experiment.origins());
+    }
+
+    /** The same, for runs that were made on another {@linkplain #machine machine}, or by code with other hashes. */
+    static String of(Experiment experiment, Map<String, String> machine, String earshot, Map<String, String> origins) {
+        StringBuilder text =
+                new StringBuilder("experiment: " + experiment.name() + "\nseed: " + experiment.seed() + "\n");
+        experiment.namedAxes().forEach((key, values) -> line(text, key.word(), values));
+        if (experiment.settings().stream()
+                .anyMatch(setting -> setting.parameters().real())) {
+            // what is measured in real time is measured of this machine
+            machine.forEach((name, value) -> line(text, name, value));
+        }
+        // Earshot first, as what users wrote uses it, and would be said to have changed
+        line(text, CONTENT_OF + "Earshot", earshot);
+        origins.forEach((name, hash) -> line(text, CONTENT_OF + name, hash));
+        return text.toString();
+    }
+
+    /** Whether two origins, as lines, are of one experiment, and have different hashes of Earshot. */
+    static boolean differInEarshot(List<String> there, List<String> here) {
+        return !there.contains(CONTENT_OF + "Earshot: " + earshot())
+                && withoutHashes(there).equals(withoutHashes(here));
+    }
+
+    private static List<String> withoutHashes(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.startsWith(CONTENT_OF) ? line.substring(0, line.lastIndexOf(' ')) : line)
+                .toList();
+    }
+
+    private static void line(StringBuilder text, String name, Object value) {
+        text.append(name).append(": ").append(value).append('\n');
+    }
+
+    /** What this JVM runs on. */
+    public static Map<String, String> machine() {
+        Map<String, String> machine = new LinkedHashMap<>();
+        machine.put("java", System.getProperty("java.vm.name") + " " + System.getProperty("java.runtime.version"));
+        machine.put("system", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
+        machine.put("cores", "" + Runtime.getRuntime().availableProcessors());
+        return machine;
+    }
+
+    /** Whether the folder has a study in which the key has just this value. */
+    public static boolean has(Path folder, Key key, String value) {
+        List<String> named = new ArrayList<>();
+        try {
+            ResultLines.read(folder.resolve(ResultFolder.IDENTITY), (line, number) -> {
+                if (line.startsWith(key.word() + ": ")) {
+                    named.add(line);
+                }
+            });
+        } catch (IOException e) {
+            // there is no study, or opening the folder reports why it cannot be read
+            return false;
+        }
+        return named.isEmpty() ? !key.isNamed(List.of(value)) : named.contains(key.word() + ": " + List.of(value));
+    }
+}

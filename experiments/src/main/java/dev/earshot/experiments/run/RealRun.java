@@ -1,0 +1,311 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.processes.ProcessGroup;
+import dev.earshot.experiments.processes.Traffic;
+import dev.earshot.runtime.akka.ClaimBrokenException;
+import dev.earshot.runtime.akka.Decisions;
+import dev.earshot.runtime.akka.Group;
+import dev.earshot.runtime.akka.GroupBuilder;
+import dev.earshot.runtime.akka.NobodyLeftException;
+import dev.earshot.runtime.akka.ProcessStatus;
+import dev.earshot.runtime.core.Counters;
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.monitor.RunFacts;
+import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * One run on Akka, in real time, in this JVM or in one for each process, with the same delays and losses as a simulated
+ * one. The latency is seen from outside: until the stage of the proposal is complete. If instances arrive at a rate,
+ * latency starts when an instance is due, even if this JVM stalls and proposes it later. Otherwise instances that
+ * arrive at a bad moment would not count (G. Tene, "How not to measure latency", 2013, calls that coordinated
+ * omission).
+ */
+final class RealRun {
+    /** An instance, counted from 1, and when it was due. */
+    private record Due(long number, long at) {}
+
+    /** An instance that has come to its end; the decisions are null if a claim was false. */
+    private record Finished(Due due, long at, Decisions<Object> decisions, Throwable thrown) {}
+
+    /** New JVMs run this many instances before anything is measured. */
+    private static final int WARM_UP = 300;
+
+    private final Parameters parameters;
+    private final LongSupplier clock;
+    private final SplittableRandom random;
+    private final RunTotals totals;
+    private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
+    private final List<Due> open = new ArrayList<>();
+    private final Faults faults;
+    private final long coins;
+    private final Parameters.Drawn drawn;
+    private final long change;
+    private BrokenRun broken;
+    private List<Pid> down = List.of();
+    private final Meter meter;
+    private volatile long start;
+    /** When the next instance is due, where they arrive with a rate. */
+    private long arrival;
+
+    private int proposed;
+
+    RealRun(Parameters parameters, long seed) {
+        this(parameters, seed, System::nanoTime);
+    }
+
+    /** @param clock the time in nanoseconds, from any origin; called by several threads */
+    RealRun(Parameters parameters, long seed, LongSupplier clock) {
+        this.parameters = parameters;
+        this.totals = new RunTotals(parameters);
+        this.clock = clock;
+        this.random = new SplittableRandom(seed);
+        this.meter = new Meter(timeout -> totals.armed(now(), timeout));
+        this.faults = Faults.seeded(random.nextLong())
+                .aligned(parameters.design().paired())
+                .metered(meter);
+        this.coins = random.nextLong();
+        this.drawn = parameters.draw(seed);
+        this.change = drawn.change();
+    }
+
+    Optional<BrokenRun> broken() {
+        return Optional.ofNullable(broken);
+    }
+
+    void rowsTo(Consumer<String> taker) {
+        totals.rowsTo(taker);
+    }
+
+    List<Pid> down() {
+        return down;
+    }
+
+    Measurements run() throws InterruptedException {
+        List<ProcessStatus> status;
+        int most = Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances());
+        try (FaultyGroup faulty = new FaultyGroup(parameters, drawn, faults, coins, most)) {
+            Group<Object, Object> group = faulty.group();
+            start = clock.getAsLong();
+            faulty.begin();
+            propose(group::propose, group::hasFailed, this::close);
+            status = group.status().toCompletableFuture().join();
+        }
+        // where the code of a process threw and others waited for it, that is told when they have stopped
+        for (Finished end = finished.poll(); end != null; end = finished.poll()) {
+            close(end);
+        }
+
+        Counters.Counts counts = status.stream()
+                .map(ProcessStatus::counts)
+                .reduce(Counters.Counts::plus)
+                .orElseThrow();
+        return measured(Traffic.of(meter, counts));
+    }
+
+    /**
+     * With a JVM for each process. Instances are judged when all have been killed, since their records are read then.
+     */
+    Measurements onProcesses(Setting setting, long seed) throws InterruptedException {
+        try (ProcessGroup group = ProcessGroup.start(
+                setting,
+                seed,
+                Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances()),
+                Collections.nCopies(
+                        WARM_UP,
+                        ProposedInputs.of(
+                                parameters.protocol(),
+                                parameters.n(),
+                                parameters.inputs(),
+                                new SplittableRandom(seed))))) {
+            group.begin();
+            start = clock.getAsLong();
+            Map<Long, Finished> ended = new HashMap<>();
+            propose(
+                    group::propose,
+                    group::hasFailed,
+                    end -> ended.put(end.decisions().instance(), end));
+            down = group.down();
+            Iterator<Due> dues = List.copyOf(open).iterator();
+            return measured(group.examine(it -> {
+                Due due = dues.next();
+                long at = it.decisions()
+                        .map(Decisions::instance)
+                        .map(ended::get)
+                        .map(Finished::at)
+                        .orElse(Long.MAX_VALUE);
+                it.broken()
+                        .ifPresentOrElse(
+                                run -> close(new Finished(due, at, null, new ClaimBrokenException(run))),
+                                () -> it.decisions()
+                                        .ifPresent(decisions -> close(new Finished(due, at, decisions, null))));
+            }));
+        }
+    }
+
+    private Measurements measured(Traffic traffic) {
+        long limit = parameters.limit().toNanos();
+        long unproposed = parameters.load().rate() > 0 && hasMore(arrival) ? arrival : limit;
+        totals.ends(open.isEmpty() ? unproposed : open.get(0).at());
+        open.forEach(due -> totals.undecided(due.number(), due.at(), Double.POSITIVE_INFINITY, change));
+        omitted();
+        return totals.measured(traffic);
+    }
+
+    /** Proposes what the load allows until all have ended or the time is up. */
+    private void propose(
+            Function<List<Object>, CompletionStage<Decisions<Object>>> group,
+            BooleanSupplier failed,
+            Consumer<Finished> ends)
+            throws InterruptedException {
+        long limit = parameters.limit().toNanos();
+        int ended = 0;
+        while (true) {
+            long now = now();
+            boolean more = hasMore(parameters.load().rate() > 0 ? arrival : now);
+            if ((ended == proposed && !more) || now >= limit || failed.getAsBoolean()) {
+                return;
+            }
+            boolean room = more && proposed - ended < parameters.load().at(now).window();
+            if (room && now >= arrival) {
+                proposeOne(group, parameters.load().rate() > 0 ? arrival : now);
+                next();
+                continue;
+            }
+            long until = Math.min(limit, room ? arrival : parameters.load().nextStep(now));
+            Finished next = finished.poll(until - now, TimeUnit.NANOSECONDS);
+            if (next != null) {
+                ended++;
+                ends.accept(next);
+            }
+        }
+    }
+
+    private boolean hasMore(long at) {
+        return proposed < parameters.instances() && parameters.design().proposesAt(at);
+    }
+
+    private long now() {
+        return clock.getAsLong() - start;
+    }
+
+    private void next() {
+        proposed++;
+        if (parameters.load().rate() > 0) {
+            arrival = parameters.load().nextArrival(arrival, random);
+        }
+    }
+
+    /** Those that were due before the limit and are not proposed any more are undecided, too. */
+    private void omitted() {
+        while (parameters.load().rate() > 0
+                && hasMore(arrival)
+                && arrival < parameters.limit().toNanos()) {
+            totals.undecided(proposed + 1L, arrival, Double.POSITIVE_INFINITY, change);
+            next();
+        }
+    }
+
+    private void proposeOne(Function<List<Object>, CompletionStage<Decisions<Object>>> group, long at) {
+        Due due = new Due(proposed + 1L, at);
+        List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
+        open.add(due);
+        group.apply(inputs)
+                .whenComplete((decisions, thrown) -> finished.add(new Finished(due, now(), decisions, thrown)));
+    }
+
+    private static Throwable cause(Throwable thrown) {
+        return thrown instanceof CompletionException wrapped ? wrapped.getCause() : thrown;
+    }
+
+    private void failed(Throwable thrown) {
+        if (thrown instanceof ProtocolException claim) {
+            throw claim;
+        }
+        if (thrown instanceof ClaimBrokenException claim) {
+            broken(claim.run());
+        } else if (!(thrown instanceof NobodyLeftException)) {
+            throw new IllegalStateException("an instance failed in an experiment", thrown);
+        }
+    }
+
+    private void broken(BrokenRun run) {
+        broken = broken == null ? run : broken;
+        totals.broken();
+    }
+
+    /** The first process whose code threw in the instance, as a run that is not defined. */
+    private Optional<BrokenRun> undefined(Decisions<Object> decisions, RunRecord record) {
+        for (int p = 0; p < parameters.n(); p++) {
+            Pid pid = Pid.of(p);
+            Optional<ProcessFailure> failure = decisions.of(pid).failure();
+            failure.flatMap(ProcessFailure::refusal).ifPresent(refusal -> {
+                throw refusal;
+            });
+            if (failure.isPresent()) {
+                return Optional.of(BrokenRun.undefined(
+                        parameters.protocol(), record.toSchedule(), pid, failure.get(), Optional.empty()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What ended after the limit, or was stopped, stays open. */
+    private void close(Finished end) {
+        Throwable thrown = cause(end.thrown());
+        if (thrown instanceof CancellationException) {
+            return;
+        }
+        Optional<RunRecord> recorded = Optional.ofNullable(end.decisions()).flatMap(Decisions::record);
+        Optional<BrokenRun> undefined = recorded.flatMap(record -> undefined(end.decisions(), record));
+        if (thrown == null
+                && undefined.isEmpty()
+                && end.at() >= parameters.limit().toNanos()) {
+            return;
+        }
+        open.remove(end.due());
+        if (thrown != null || undefined.isPresent()) {
+            undefined.ifPresentOrElse(this::broken, () -> failed(thrown));
+            totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
+            return;
+        }
+        RunRecord record = recorded.orElseThrow();
+        boolean some = end.decisions().outcomes().stream()
+                .anyMatch(outcome -> outcome.value().isPresent());
+        int rounds = end.decisions().outcomes().stream()
+                        .mapToInt(Decisions.Outcome::round)
+                        .max()
+                        .orElse(-1)
+                + 1;
+        if (some) {
+            totals.decided(end.due().number(), end.due().at(), Double.NaN, end.at(), rounds, change);
+        } else {
+            totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
+        }
+        totals.looked(RoundCounts.of(record), RunFacts.of(parameters.protocol(), record));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs as lines of comma-separated values (RFC 4180), one a line, without line breaks in values. */
+public final class Rows {
+    /** The file of a folder in which runs are kept. */
+    public static final String FILE = "runs.csv";
+
+    /** The newest version of the columns. Each appends to the one before: 1 is that of 0.4.0, and 2 that of 0.5.0. */
+    static final int LAYOUT = 3;
+
+    /** The columns of these keys follow the original measurements, if an experiment uses one of them. */
+    private static final List<Key> AFTER_ORIGINAL = List.of(Key.JOURNAL, Key.SUSPECT_AFTER);
+
+    private static final int ORIGINAL =
+            (int) Stream.of(Metric.values()).filter(Metric::isOriginal).count();
+
+    private static final Pattern PLAIN = Pattern.compile("[^\",\r\n]*");
+
+    private Rows() {}
+
+    /**
+     * The names of the columns that the experiment has.
+     *
+     * @param layout from 1 to {@link #LAYOUT}
+     */
+    static String header(Experiment experiment, int layout) {
+        return line(experiment, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, layout);
+    }
+
+    static String column(Key key) {
+        return key.word().replace('-', '_');
+    }
+
+    /** The run as a line under that header, without its end. */
+    static String row(Run run, Experiment experiment, int layout) {
+        Map<Key, String> texts = experiment.settings().get(run.setting()).texts();
+        return line(
+                experiment,
+                run.setting() + "," + run.repetition() + "," + run.seed(),
+                key -> quoted(texts.get(key)),
+                run.measured().texts(),
+                layout);
+    }
+
+    /** No column of a release ever moves, so keys and measurements alternate. */
+    private static String line(
+            Experiment experiment, String start, Function<Key, String> text, List<String> measured, int layout) {
+        Predicate<Key> used = key -> key.isNamed(experiment.axes().get(key));
+        List<String> fields = new ArrayList<>(List.of(start));
+        Stream.of(Key.values()).filter(key -> !key.isOptional()).map(text).forEach(fields::add);
+        fields.addAll(measured.subList(0, ORIGINAL));
+        if (AFTER_ORIGINAL.stream().anyMatch(used)) {
+            AFTER_ORIGINAL.stream().map(text).forEach(fields::add);
+        }
+        if (layout >= 2) {
+            fields.addAll(measured.subList(ORIGINAL, Measurements.HISTOGRAM_AT + 1));
+            Stream.of(Key.values())
+                    .filter(key -> key.isOptional() && !AFTER_ORIGINAL.contains(key) && used.test(key))
+                    .map(text)
+                    .forEach(fields::add);
+        }
+        if (layout >= 3) {
+            fields.addAll(measured.subList(Measurements.HISTOGRAM_AT + 1, measured.size()));
+        }
+        return String.join(",", fields);
+    }
+
+    static double parse(String number) {
+        return number.equals("inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(number);
+    }
+
+    /** Formats a missing value as empty, and a whole number without a decimal point. */
+    public static String number(double value) {
+        if (Double.isNaN(value)) {
+            return "";
+        }
+        if (Double.isInfinite(value)) {
+            return "inf";
+        }
+        return value == Math.rint(value) && Math.abs(value) < 1e15
+                ? Long.toString((long) value)
+                : Double.toString(value);
+    }
+
+    private static String quoted(String text) {
+        return PLAIN.matcher(text).matches()
+                ? text
+                : '"' + text.replace("\"", "\"\"").replaceAll("\\R", " ") + '"';
+    }
+
+    static List<String> fields(String row) {
+        List<String> fields = new ArrayList<>();
+        StringBuilder field = new StringBuilder();
+        boolean quoted = false;
+        for (int i = 0; i < row.length(); i++) {
+            char c = row.charAt(i);
+            if (quoted && c == '"' && i + 1 < row.length() && row.charAt(i + 1) == '"') {
+                field.append(row.charAt(++i));
+            } else if (c == '"') {
+                quoted = !quoted;
+            } else if (c == ',' && !quoted) {
+                fields.add(field.toString());
+                field.setLength(0);
+            } else {
+                field.append(c);
+            }
+        }
+        fields.add(field.toString());
+        return fields;
+    }
+}

@@ -1,0 +1,244 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.processes.Traffic;
+import dev.earshot.experiments.statistics.Latencies;
+import dev.earshot.experiments.statistics.Tally;
+import dev.earshot.runtime.monitor.RoundFacts;
+import dev.earshot.runtime.monitor.RunFacts;
+import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.lockstep.GoodPhaseWatch;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Sums up the instances of one run. */
+final class RunTotals {
+    /** With fewer values the quantile 0.99 would be the largest. */
+    static final int TAILED = 100;
+
+    private final double[] sums = new double[Metric.values().length];
+    private final Tally latencies = new Tally();
+    private final Tally firsts = new Tally();
+    private final Tally afterChange = new Tally();
+    private final Tally rounds = new Tally();
+    private final Tally untilGood = new Tally();
+    private long count;
+    private long decided;
+    private long broken;
+    private long watched;
+    private long kept;
+    private long good;
+    private long lastDecision;
+    private final Parameters parameters;
+    private final Tally afterWarmUp = new Tally();
+    /** When the first instance after the warm-up was proposed. */
+    private long warmAt = Long.MAX_VALUE;
+
+    private long lastWarmDecision;
+    private Consumer<String> rows;
+
+    /** Null without a duration. */
+    private final TimeSeries series;
+
+    private long armed;
+    private double timeouts;
+    private long longest;
+    /** Whether the run was healthy at its limit, so that what is still open has no latency. */
+    private boolean cutOff;
+
+    RunTotals(Parameters parameters) {
+        this.parameters = parameters;
+        this.series = parameters.design().duration() > 0 ? new TimeSeries() : null;
+    }
+
+    private void plot(long at, TimeSeries.Sum sum, double value) {
+        if (series != null) {
+            series.add((double) at / parameters.design().duration(), sum, value);
+        }
+    }
+
+    /** A round has got a timeout. Any thread may call this, and no other method. */
+    synchronized void armed(long at, long nanos) {
+        armed++;
+        timeouts += nanos;
+        plot(at, TimeSeries.Sum.ARMED, 1);
+        plot(at, TimeSeries.Sum.TIMEOUT, nanos);
+    }
+
+    /**
+     * The run ends, and its open instances are reported next. It is healthy if the oldest of them, proposed at this time,
+     * is not overdue: the others took at least half as long, and leaving it out hides at most a tenth of the run. A
+     * closed loop builds no backlog, so it may hide more if such a wait is usual.
+     */
+    void ends(long oldest) {
+        long limit = parameters.limit().toNanos();
+        long waited = limit - oldest;
+        boolean overdue = waited > 2 * longest
+                || (waited > limit / 10 && (parameters.load().rate() > 0 || waited > 2 * latencies.at(0.9)));
+        cutOff = !parameters.design().former() && decided > 0 && decided == count && !overdue;
+    }
+
+    private long planned() {
+        return series == null ? parameters.instances() : count;
+    }
+
+    /** Hands over a row for each instance as it ends. */
+    void rowsTo(Consumer<String> taker) {
+        rows = taker;
+    }
+
+    private void ended(long number, long proposed, double latency, double executedRounds) {
+        count++;
+        boolean warmUp = parameters.design().isWarmUp(number, proposed);
+        if (rows != null) {
+            rows.accept(InstanceRows.row(number, proposed, latency, executedRounds, warmUp));
+        }
+        if (Double.isNaN(latency)) {
+            return;
+        }
+        latencies.add(latency);
+        plot(proposed, TimeSeries.Sum.PROPOSED, 1);
+        plot(proposed, TimeSeries.Sum.LATENCY, latency);
+        if (warmUp) {
+            return;
+        }
+        warmAt = Math.min(warmAt, proposed);
+        if (Double.isFinite(latency)) {
+            afterWarmUp.add(latency);
+            lastWarmDecision = Math.max(lastWarmDecision, proposed + (long) latency);
+        } else {
+            afterWarmUp.addUndecided(1, parameters.limit().toNanos() - proposed);
+        }
+    }
+
+    /** An instance was decided by all; times from the start of the run. */
+    void decided(long number, long proposed, double first, long last, int executedRounds, long change) {
+        decided++;
+        longest = Math.max(longest, last - proposed);
+        // an open loop proposes its first instance at once, on top of its rate
+        plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().rate() > 0 ? 0 : 1);
+        ended(number, proposed, (double) last - proposed, executedRounds);
+        addFirst(first - proposed);
+        rounds.add((double) executedRounds);
+        lastDecision = Math.max(lastDecision, last);
+        if (change >= proposed && change <= last) {
+            afterChange.add((double) last - change);
+        }
+    }
+
+    /** An instance was not decided by all before the limit; the first result came at this time, or never. */
+    void undecided(long number, long proposed, double first, long change) {
+        ended(number, proposed, cutOff ? Double.NaN : Double.POSITIVE_INFINITY, Double.NaN);
+        if (cutOff) {
+            return;
+        }
+        addFirst(first - proposed);
+        if (change >= proposed) {
+            afterChange.add(Double.POSITIVE_INFINITY);
+        }
+    }
+
+    /** Where nobody saw the first result it is not a number. */
+    private void addFirst(double nanos) {
+        if (!Double.isNaN(nanos)) {
+            firsts.add(nanos);
+        }
+    }
+
+    /** What an instance did, and what its rounds were like. */
+    void looked(RoundCounts<?> counts, RunFacts facts) {
+        counts.addTo(sums);
+        for (RoundFacts round : facts.rounds()) {
+            sums[Metric.ROUNDS_SEEN.ordinal()]++;
+            sums[Metric.KERNEL.ordinal()] += round.kernel().size();
+        }
+        if (facts.rounds().isEmpty()) {
+            // nobody knows what it kept
+            return;
+        }
+        watched++;
+        Metric.PREDICATES.forEach((metric, name) ->
+                sums[metric.ordinal()] += facts.predicates().get(name).rounds());
+        kept += facts.broken().isEmpty() ? 1 : 0;
+        if (!facts.goodPhases().isEmpty()) {
+            Optional<GoodPhaseWatch.Span> span = facts.goodPhases().get(0).good();
+            good += span.isPresent() ? 1 : 0;
+            untilGood.add(span.map(it -> (double) it.began()).orElse(Double.POSITIVE_INFINITY));
+        }
+    }
+
+    void broken() {
+        broken++;
+    }
+
+    /** The run of this many instances in figures. */
+    synchronized Measurements measured(Traffic traffic) {
+        double decisions = decided == 0 ? Double.NaN : decided;
+        Measurements measured = new Measurements();
+        for (Metric counted : Metric.values()) {
+            if (counted.ordinal() >= Metric.ENOUGH.ordinal()) {
+                measured.set(counted, sums[counted.ordinal()]);
+            }
+        }
+        double closings =
+                sums[Metric.ENOUGH.ordinal()] + sums[Metric.TIMEOUT.ordinal()] + sums[Metric.CATCH_UP.ordinal()];
+        double seen = sums[Metric.ROUNDS_SEEN.ordinal()];
+        double seconds = (decided == planned()
+                        ? Math.max(lastDecision, parameters.design().duration())
+                        : parameters.limit().toNanos())
+                / 1e9;
+        double median = rounds.at(0.5);
+        return withHistogram(measured)
+                .set(Metric.PROPOSED, count)
+                .set(Metric.DECIDED, decided)
+                .set(Metric.LATENCY, latencies.count() == 0 ? Double.POSITIVE_INFINITY : latencies.at(0.5))
+                .set(Metric.LATENCY_P99, latencies.count() < TAILED ? Double.NaN : latencies.at(0.99))
+                .set(Metric.FIRST, firsts.at(0.5))
+                .set(Metric.AFTER_CHANGE, afterChange.at(0.5))
+                .set(Metric.ROUNDS, median)
+                .set(Metric.PHASES, phases(median, parameters.protocol().roundOrder()))
+                .set(Metric.MESSAGES, traffic.posted() / decisions)
+                .set(Metric.ALGORITHM_MESSAGES, (traffic.posted() - traffic.signals() - traffic.notices()) / decisions)
+                .set(Metric.SIGNALS, traffic.signals() / decisions)
+                .set(Metric.NOTICES, traffic.notices() / decisions)
+                .set(Metric.TIMEOUT_MEAN, Math.rint(timeouts / armed))
+                .set(Metric.CUT_OFF, cutOff ? planned() - decided : 0)
+                .series(series)
+                .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
+                .set(Metric.LATE, traffic.late())
+                .set(Metric.EARLY, traffic.early())
+                .set(Metric.HEARD, closings == 0 ? Double.NaN : sums[Metric.HEARD.ordinal()] / closings)
+                .set(Metric.KERNEL, seen == 0 ? Double.NaN : sums[Metric.KERNEL.ordinal()] / seen)
+                .set(Metric.WATCHED, watched)
+                .set(Metric.KEPT, kept)
+                .set(Metric.GOOD, untilGood.count() == 0 ? Double.NaN : good)
+                .set(Metric.UNTIL_GOOD, untilGood.at(0.5))
+                .set(Metric.BROKEN, broken);
+    }
+
+    private Measurements withHistogram(Measurements measured) {
+        if (parameters.load().rate() == 0 && series == null && !cutOff) {
+            // in a closed loop, an instance that hangs would otherwise hide all that wait behind it
+            afterWarmUp.addUndecided(
+                    parameters.instances() - Math.max(count, parameters.design().warmInstances()), 0);
+        }
+        Latencies all = afterWarmUp.latencies();
+        long end = all.undecided() > 0 || cutOff && decided < count || count < planned()
+                ? parameters.limit().toNanos()
+                : Math.max(lastWarmDecision, parameters.design().duration());
+        // a run that hangs in its warm-up has spent its time too
+        long start = warmAt == Long.MAX_VALUE
+                ? Math.max(lastDecision, parameters.design().warmNanos())
+                : warmAt;
+        return measured.histogram(all)
+                .set(
+                        Metric.LATENCY_MEAN,
+                        all.undecided() > 0 ? Double.POSITIVE_INFINITY : Math.rint(all.sum() / all.count()))
+                .set(Metric.LATENCY_MAX, all.at(1))
+                .set(Metric.MEASURED, Math.max(0, end - start));
+    }
+
+    private static double phases(double rounds, RoundOrder order) {
+        return Math.ceil(Math.max(0, rounds - order.opening()) / order.perPhase());
+    }
+}

@@ -1,0 +1,162 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.processes.Traffic;
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/**
+ * One run in virtual time: a simulation, and the load on it. The same setting and seed give the same run.
+ *
+ * @param <P> the processes
+ */
+public final class SimulatedRun<P extends RoundProcess<?, ?>> {
+    /** Sees what a run does, to draw it. */
+    public interface Watcher<P extends RoundProcess<?, ?>> extends Simulation.Sight {
+        /** Who observes the instance; null for nobody. */
+        RunObserver<P> observer(long instance);
+    }
+
+    /** So many windows in a row without time passing mean that a duration would never end. */
+    private static final int MAX_AT_ONCE = 1000;
+
+    private final Protocol<P> protocol;
+    private final Parameters parameters;
+    private final SplittableRandom random;
+    private final Watcher<P> watcher;
+    private final Simulation<P> simulation;
+    private final List<MeasuredInstance<P>> open = new ArrayList<>();
+    private final RunTotals totals;
+    private final long limit;
+    private final long change;
+    private BrokenRun broken;
+    private int proposed;
+    private final Meter meter;
+    /** When the next instance is due, in an open loop. */
+    private long arrival;
+
+    /**
+     * A run that has not begun.
+     *
+     * @param watcher sees what it does; null for nobody
+     */
+    public SimulatedRun(Protocol<P> protocol, Parameters parameters, long seed, Watcher<P> watcher) {
+        this.protocol = protocol;
+        this.parameters = parameters;
+        this.totals = new RunTotals(parameters);
+        this.watcher = watcher;
+        this.random = new SplittableRandom(seed);
+        this.limit = parameters.limit().toNanos();
+        Parameters.Drawn drawn = parameters.draw(seed);
+        this.change = drawn.change();
+        this.meter = new Meter(timeout -> totals.armed(now(), timeout));
+        this.simulation = parameters.simulation(protocol, drawn, random, Optional.of(meter));
+        if (watcher != null) {
+            simulation.show(watcher);
+        }
+    }
+
+    /** Runs it to its end or limit. */
+    public Measurements run() {
+        simulation.at(0, this::proposeMore);
+        if (parameters.load().rate() == 0) {
+            parameters.load().steps().keySet().forEach(time -> simulation.at(time, this::proposeMore));
+        }
+        while (!isOver() && simulation.advance(limit)) {
+            for (int i = 0; closed() && parameters.load().rate() == 0 && proposeMore(); i++) {
+                if (i == MAX_AT_ONCE && parameters.design().duration() > 0) {
+                    throw new RefusedException(
+                            "instances take no time, so the duration never ends; give a delay or a rate");
+                }
+                simulation.settle();
+            }
+        }
+        totals.ends(open.isEmpty() ? limit : open.get(0).proposed);
+        open.forEach(this::close);
+        return totals.measured(Traffic.of(meter, simulation.counts()));
+    }
+
+    /** The time now, in virtual nanoseconds. */
+    public long now() {
+        return simulation.now();
+    }
+
+    /** The first claim that was false, and how that came about. */
+    Optional<BrokenRun> broken() {
+        return Optional.ofNullable(broken);
+    }
+
+    void rowsTo(Consumer<String> taker) {
+        totals.rowsTo(taker);
+    }
+
+    private boolean isOver() {
+        return open.isEmpty() && !hasMore();
+    }
+
+    private boolean hasMore() {
+        return proposed < parameters.instances() && parameters.design().proposesAt(Math.max(arrival, now()));
+    }
+
+    /** Whether instances have come to their end. */
+    private boolean closed() {
+        boolean some = false;
+        for (int i = open.size() - 1; i >= 0; i--) {
+            if (open.get(i).isOver()) {
+                close(open.remove(i));
+                some = true;
+            }
+        }
+        return some;
+    }
+
+    private void close(MeasuredInstance<P> instance) {
+        instance.failure().flatMap(ProcessFailure::refusal).ifPresent(refusal -> {
+            throw refusal;
+        });
+        instance.addTo(totals, change);
+        if (broken == null) {
+            broken = instance.broken().orElse(null);
+        }
+    }
+
+    /** Proposes what the load allows; returns whether it proposed anything. */
+    private boolean proposeMore() {
+        if (parameters.load().rate() > 0) {
+            propose();
+            arrival = parameters.load().nextArrival(now(), random);
+            if (hasMore()) {
+                simulation.at(arrival, this::proposeMore);
+            }
+            return true;
+        }
+        int before = proposed;
+        while (hasMore() && open.size() < parameters.load().at(now()).window()) {
+            propose();
+        }
+        return proposed > before;
+    }
+
+    private void propose() {
+        long number = ++proposed;
+        MeasuredInstance<P> instance = new MeasuredInstance<>(
+                number,
+                protocol,
+                ProposedInputs.of(protocol, parameters.n(), parameters.inputs(), random),
+                simulation,
+                watcher == null ? null : watcher.observer(number));
+        open.add(instance);
+        simulation.start(number, instance.inputs, instance);
+    }
+}

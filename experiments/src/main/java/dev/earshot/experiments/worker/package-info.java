@@ -1,0 +1,2 @@
+/** Runs that other machines make. */
+package dev.earshot.experiments.worker;

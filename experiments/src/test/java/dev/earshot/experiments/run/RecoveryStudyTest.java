@@ -1,0 +1,130 @@
+package dev.earshot.experiments.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.experiments.BadExperimentException;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.SettingText;
+import dev.earshot.experiments.Toys;
+import dev.earshot.experiments.report.Comparison;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The keys {@code journal} and {@code suspect-after}. */
+class RecoveryStudyTest {
+    private static final String PAXOS = "protocol: ToyLastVoting\ntimeout: 100ms\nlimit: 5s\n";
+    private static final String PATIENT = "protocol: ToyOneThirdRule\nn: 4\nclose: all\ntimeout: 100ms\nlimit: 5s\n";
+
+    @TempDir
+    Path folder;
+
+    private static List<Double> figures(String keys, Metric metric) {
+        return Toys.read(keys.startsWith("protocol") ? keys : PAXOS + keys).settings().stream()
+                .map(setting -> ExperimentRunner.simulated(setting, 1).get(metric))
+                .toList();
+    }
+
+    private List<Run> run(String keys, String out) throws InterruptedException {
+        return ExperimentRunner.run(Toys.read(PAXOS + keys), folder.resolve(out), 2, (done, all, earlier) -> {});
+    }
+
+    @Test
+    void a_decision_takes_five_syncs() {
+        assertThat(figures("journal: [none, 0ms, 2ms]", Metric.LATENCY)).containsExactly(20e6, 20e6, 30e6);
+    }
+
+    @Test
+    void an_instance_outlasts_the_crash_of_a_majority_only_with_journals() {
+        assertThat(figures("crash: p0@7ms..50ms + p1@7ms..60ms\njournal: [none, 1ms]", Metric.DECIDED))
+                .containsExactly(0.0, 1.0);
+    }
+
+    @Test
+    void instances_do_not_wait_for_a_process_that_is_down() {
+        String keys = "crash: p2@3ms..100ms\njournal: 2ms\ninstances: 10";
+
+        assertThat(figures(keys, Metric.LATENCY)).containsExactly(30e6);
+        assertThat(figures(keys, Metric.THROUGHPUT).get(0)).isGreaterThan(30);
+    }
+
+    @Test
+    void what_comes_during_a_sync_shares_the_next_also_if_it_takes_time_to_handle() {
+        assertThat(figures("journal: 10ms\ncompute: 10us\nload: window(20)\ninstances: 20", Metric.LATENCY)
+                        .get(0))
+                .isLessThan(150e6);
+    }
+
+    @Test
+    void rounds_stop_waiting_for_a_process_that_has_long_been_silent() {
+        for (String fault : List.of("crash: p0", "partition: p1 p2 p3 | p0", "pause: p0@0ms..4s")) {
+            List<Double> firsts = figures(PATIENT + fault + "\nsuspect-after: [never, 30ms]", Metric.FIRST);
+
+            assertThat(firsts.get(0)).as(fault).isEqualTo(200e6);
+            assertThat(firsts.get(1)).as(fault).isEqualTo(35e6);
+        }
+    }
+
+    @Test
+    void a_process_that_a_peer_hears_is_not_suspected() {
+        List<Double> causes = figures(PATIENT + "partition: cut(p0 -> p1)\nsuspect-after: [never, 0ms]", Metric.ENOUGH);
+
+        assertThat(causes.get(1)).isEqualTo(causes.get(0));
+    }
+
+    @Test
+    void a_folder_with_journals_has_their_columns_after_cold_and_resumes_and_compares() throws Exception {
+        String keys = "loss: 0.1\ncrash: p1@8ms..20ms\n";
+        run(keys + "journal: [none, 1ms]\nrepetitions: 2", "resumed");
+        run(keys + "journal: [none, 1ms]\nrepetitions: 3", "resumed");
+        run(keys + "journal: [none, 1ms]\nrepetitions: 3", "whole");
+        run(keys + "repetitions: 3", "without");
+
+        List<String> rows = Files.readAllLines(folder.resolve("resumed/runs.csv"));
+        List<String> without = Files.readAllLines(folder.resolve("without/runs.csv"));
+        assertThat(rows).isEqualTo(Files.readAllLines(folder.resolve("whole/runs.csv")));
+        assertThat(rows.get(0)).isEqualTo(without.get(0).replace(",cold,", ",cold,journal,suspect_after,"));
+        assertThat(rows.get(1).replace(",0,none,never,", ",0,")).isEqualTo(without.get(1));
+        assertThat(rows.get(6)).contains(",1ms,never,");
+        Comparison comparison = Comparison.of(folder.resolve("without"), folder.resolve("whole"), Set.of());
+        assertThat(comparison.settings())
+                .extracting(one -> one.setting().get(Key.JOURNAL))
+                .containsExactly("none");
+        assertThatThrownBy(() -> run(keys + "repetitions: 3", "whole"))
+                .isInstanceOf(BadExperimentException.class)
+                .hasMessageContaining("has the runs of another experiment: there 'journal: [none, 1ms]'");
+    }
+
+    @Test
+    void a_worker_is_sent_both_keys() {
+        Setting setting = Toys.read(PATIENT + "journal: 2ms\ncrash: p0\nsuspect-after: 30ms")
+                .settings()
+                .get(0);
+
+        Setting sent = SettingText.of(setting).read(setting.models());
+
+        assertThat(ExperimentRunner.simulated(sent, 1).get(Metric.LATENCY))
+                .isEqualTo(ExperimentRunner.simulated(setting, 1).get(Metric.LATENCY))
+                .isLessThan(100e6);
+    }
+
+    @Test
+    void other_engines_refuse_a_journal_and_a_network_is_no_sync() {
+        assertThatThrownBy(() -> Toys.read(PAXOS + "journal: [1ms, lan]\nengine: [akka, processes]"))
+                .isInstanceOfSatisfying(
+                        BadExperimentException.class,
+                        e -> assertThat(e.problems())
+                                .containsExactlyInAnyOrder(
+                                        "x.yaml:4: journal is '1ms': the engine akka has no journals; leave journal out, or"
+                                                + " use the engine simulated",
+                                        "x.yaml:4: journal is '1ms': the engine processes always has journals, whose syncs take"
+                                                + " the time of its disk; leave journal out, or use the engine simulated",
+                                        "x.yaml:4: journal is 'lan': that is a network, and a sync takes a time; it is "
+                                                + Key.JOURNAL.allowed()));
+    }
+}

@@ -1,2 +1,0 @@
-/** Experiments written as YAML; the only package of this module that sees its library. */
-package dev.earshot.runtime.experiment.file;

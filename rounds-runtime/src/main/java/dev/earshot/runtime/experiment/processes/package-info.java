@@ -1,2 +1,0 @@
-/** A setting run by one JVM for each process, on this machine. */
-package dev.earshot.runtime.experiment.processes;

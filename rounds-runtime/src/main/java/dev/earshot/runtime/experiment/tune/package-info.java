@@ -1,5 +1,0 @@
-/** Searches a range of one number for the lowest latency. */
-@NullMarked
-package dev.earshot.runtime.experiment.tune;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Measured delays, read from the files in which people have them. */
-@NullMarked
-package dev.earshot.runtime.latency;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Searches for schedules under which a group stays undecided on a stable network, and explains undecided runs. */
-@NullMarked
-package dev.earshot.runtime.stall;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tables in text files, split into cells whatever their separator and decimal mark. */
-@NullMarked
-package dev.earshot.runtime.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Runs that other machines make. */
-package dev.earshot.runtime.worker;
