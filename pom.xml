@@ -26,20 +26,20 @@
   </scm>
 
   <modules>
-    <module>parent</module>
+    <module>maven/parent</module>
     <module>specs</module>
     <module>rounds-runtime</module>
-    <module>akka</module>
-    <module>databind</module>
+    <module>maven/akka</module>
+    <module>maven/databind</module>
     <module>verifier</module>
     <module>protocols</module>
     <module>experiments</module>
     <module>replicated-log</module>
     <module>cli</module>
-    <module>maven-plugin</module>
+    <module>maven/plugin</module>
     <module>benchmarks</module>
-    <module>lint</module>
-    <module>distribution</module>
+    <module>maven/lint</module>
+    <module>maven/distribution</module>
   </modules>
 
   <properties>
@@ -63,7 +63,7 @@
   </properties>
 
   <!-- Users import this pom as the BOM, where a version also overrides what their own libraries ask for. So it has
-       only what generated projects name without a version. Earshot's libraries are in parent/pom.xml. -->
+       only what generated projects name without a version. Earshot's libraries are in maven/parent/pom.xml. -->
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -198,8 +198,7 @@
             <phase>${publish.phase}</phase>
             <configuration>
               <target>
-                <condition property="root" value="${project.basedir}" else="${project.basedir}/.."><equals arg1="${project.artifactId}" arg2="earshot"/></condition>
-                <property name="artifact" value="${root}/target/repository/dev/earshot/${project.artifactId}"/>
+                <property name="artifact" value="${maven.multiModuleProjectDirectory}/target/repository/dev/earshot/${project.artifactId}"/>
                 <property name="published" value="${project.artifactId}-${project.version}"/>
                 <delete dir="${artifact}" quiet="true"/>
                 <copy file="${project.basedir}/pom.xml" tofile="${artifact}/${project.version}/${published}.pom" quiet="true"/>
@@ -244,7 +243,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- what Maven Central asks for but signatures, in distribution/target/central: see CONTRIBUTING.md -->
+      <!-- what Maven Central asks for but signatures, in maven/distribution/target/central: see CONTRIBUTING.md -->
       <id>release</id>
       <build>
         <plugins>

@@ -5,7 +5,7 @@
     <groupId>dev.earshot</groupId>
     <artifactId>earshot-parent</artifactId>
     <version>0.7.0</version>
-    <relativePath>../parent</relativePath>
+    <relativePath>../maven/parent</relativePath>
   </parent>
   <artifactId>earshot-rounds-runtime</artifactId>
   <name>Earshot rounds-runtime</name>

@@ -37,7 +37,7 @@ class EveryAlgorithmTest {
 
     @Test
     void each_algorithm_is_proved_or_named_with_what_must_fail() throws Exception {
-        String source = Files.readString(Repository.root().resolve("distribution/src/neighbours/Stubborn.java"));
+        String source = Files.readString(Repository.root().resolve("maven/distribution/src/neighbours/Stubborn.java"));
         Javac.compiled(folder, "org.other.Stubborn", source);
         Javac.compiled(
                 folder,

@@ -26,7 +26,7 @@ class JdkValuesTest {
         "java.time.Instant, 1969-07-20T20:17:40.123456789Z"
     })
     void they_are_read_run_explored_and_replayed_but_not_proved(String type, String value) throws IOException {
-        String source = Files.readString(Repository.root().resolve("distribution/src/neighbours/Stubborn.java"));
+        String source = Files.readString(Repository.root().resolve("maven/distribution/src/neighbours/Stubborn.java"));
         Javac.compiled(folder, "org.other.Stubborn", source.replaceAll("[Bb]oolean", type));
 
         assertThat(earshot("run Stubborn --n 2 --inputs " + value + "," + value).both())

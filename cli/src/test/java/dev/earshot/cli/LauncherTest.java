@@ -378,11 +378,12 @@ class LauncherTest {
         write(clone.resolve("pom.xml"), "<project>\n  <version>1.0</version>\n</project>\n");
         touchAll(Instant.parse("2020-01-01T00:00:00Z"));
         write(clone.resolve("cli/target/earshot-cli.jar"), jar);
-        Files.createDirectories(clone.resolve("distribution/target"));
+        Files.createDirectories(clone.resolve("maven/distribution/target"));
         Files.writeString(
                 folder.resolve("jdk/bin/java"),
                 Files.readString(folder.resolve("jdk/bin/java")).replace("exit 7", "exit 0"));
-        assertThat(shell("tar -czf 'a clone/distribution/target/earshot-1.0.tar.gz' earshot-1.0 && rm -r earshot-1.0")
+        assertThat(shell(
+                                "tar -czf 'a clone/maven/distribution/target/earshot-1.0.tar.gz' earshot-1.0 && rm -r earshot-1.0")
                         .exit())
                 .isZero();
     }
@@ -421,7 +422,7 @@ class LauncherTest {
         write(folder.resolve("a/lib/earshot/notes.txt"), "mine");
         write(folder.resolve("b/bin/earshot"), "EARSHOT_JAVA_OPTS=-Xmx8g exec ~/earshot/earshot");
         launch("install", "c");
-        write(clone.resolve("distribution/target/earshot-1.0.tar.gz"), "damaged");
+        write(clone.resolve("maven/distribution/target/earshot-1.0.tar.gz"), "damaged");
 
         assertThat(launch("install", "a"))
                 .isEqualTo(new Launched(

@@ -84,8 +84,9 @@ class LinksTest {
     /** The Markdown files of the root, of the modules' top folders and of docs/. */
     private static List<Path> pages() throws IOException {
         try (Stream<Path> top = Files.walk(Repository.root(), 2);
+                Stream<Path> ofMaven = Files.walk(Repository.root().resolve("maven"), 2);
                 Stream<Path> docs = Files.walk(Repository.root().resolve("docs"))) {
-            return Stream.concat(top, docs)
+            return Stream.concat(Stream.concat(top, ofMaven), docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .filter(file -> !file.getParent().endsWith("target"))
                     .distinct()

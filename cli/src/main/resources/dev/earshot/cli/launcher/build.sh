@@ -4,14 +4,15 @@
 stamp=$target/earshot.built
 # the archive that install unpacks
 [ "$command" != install ] \
-  || package=$home/distribution/target/earshot-$(sed -n 's|^  <version>\(.*\)</version>.*|\1|p' "$home/pom.xml").tar.gz
+  || package=$home/maven/distribution/target/earshot-$(sed -n 's|^  <version>\(.*\)</version>.*|\1|p' "$home/pom.xml").tar.gz
 
 # Whether a source, or one of the further paths, is newer than the file: the folders are looked at too, so a deleted source counts.
 older_than_sources() {
   [ -e "$1" ] || return 0
   built=$1
   shift
-  newer=$(find "$home/pom.xml" "$home"/*/pom.xml "$home"/*/src/main "$@" -newer "$built" -print 2>/dev/null | head -n 1)
+  newer=$(find "$home/pom.xml" "$home"/*/pom.xml "$home"/*/src/main "$home"/maven/*/pom.xml "$home"/maven/*/src/main \
+    "$@" -newer "$built" -print 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }
 
@@ -37,8 +38,8 @@ build() {
     || fail "no Maven: '$mvn' is not on PATH; building Earshot takes Maven 3.8.7 or newer: install it, or set MVN to its mvn"
   printf 'earshot: building, once and after changes to the sources; the first time Maven fetches what it needs\n' >&2
   case $command in
-    install) goal='-Dmaven.test.skip -pl akka,distribution -am package' ;;
-    new) goal='-Dmaven.test.skip -Dmaven.javadoc.skip -pl akka,maven-plugin -am package' ;;
+    install) goal='-Dmaven.test.skip -pl maven/akka,maven/distribution -am package' ;;
+    new) goal='-Dmaven.test.skip -Dmaven.javadoc.skip -pl maven/akka,maven/plugin -am package' ;;
     *) goal='-Dmaven.test.skip -Dmaven.javadoc.skip -pl cli -am package' ;;
   esac
   # as old as the start of the build, so that what is edited meanwhile counts as newer

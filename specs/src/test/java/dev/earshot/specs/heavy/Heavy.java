@@ -45,7 +45,7 @@ final class Heavy {
     }
 
     private static List<Part> parts(String module) throws IOException, InterruptedException {
-        Path list = FOLDER.resolve(module + ".parts").toAbsolutePath();
+        Path list = FOLDER.resolve(module.replace('/', '-') + ".parts").toAbsolutePath();
         if (!Files.exists(list)) {
             ProcessBuilder lister = jvm(module).inheritIO();
             lister.command().addAll(List.of("target/test-classes", list.toString()));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class VerifyMojoTest {
-    private static final Path TUTORIAL = Path.of("../docs/tutorial/tutorial");
+    private static final Path TUTORIAL = Path.of("../../docs/tutorial/tutorial");
 
     private static final String FAMILY = """
         import dev.earshot.specs.*;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("medium")
 class LintTest {
-    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     private static final String DEREFERENCE = """
             @org.jspecify.annotations.NullMarked
@@ -39,13 +39,20 @@ class LintTest {
     @ParameterizedTest
     @EnumSource
     void the_files_that_are_not_exempt_have_no_finding(Lint lint) throws IOException {
-        assertThat(lint.sources(ROOT)).isNotEmpty();
+        assertThat(lint.sources(ROOT))
+                .anyMatch(file -> file.startsWith(ROOT.resolve("specs")))
+                .anyMatch(file -> file.startsWith(ROOT.resolve("maven/plugin")));
         assertThat(String.join("\n", lint.findings(ROOT, classes))).isEmpty();
     }
 
     @Test
     void no_file_is_added_to_the_exempt_ones() throws Exception {
-        assertThat(fingerprint(Files.readAllLines(ROOT.resolve(Lint.EXEMPT))))
+        List<String> exempt = Files.readAllLines(ROOT.resolve(Lint.EXEMPT));
+
+        assertThat(exempt.stream().map(ROOT::resolve).filter(Files::exists).count())
+                .as("the entry of a deleted file does not pass to a new file of that name")
+                .isLessThanOrEqualTo(1373);
+        assertThat(fingerprint(exempt))
                 .as("mend the findings in a new file instead of making it exempt")
                 .isEqualTo("1ed0ef4b8c9b2756a15299aab15e0246d1e04c27fa55d5027f028647e1b0ac63");
     }
@@ -57,7 +64,8 @@ class LintTest {
         assertThat(fingerprint(List.of("b/src/main/java/b/B.java", "c/d/src/main/java/c/A.java")))
                 .isEqualTo(exempt);
         assertThat(List.of(
-                        fingerprint(List.of("a/src/main/java/a/A.java", "b/src/main/java/b/B.java", "b/src/main/java/b/A.java")),
+                        fingerprint(List.of(
+                                "a/src/main/java/a/A.java", "b/src/main/java/b/B.java", "b/src/main/java/b/A.java")),
                         fingerprint(List.of("a/src/main/java/a/A.java", "b/src/main/java/b/C.java")),
                         fingerprint(List.of("a/src/main/java/a/A.java", "b/src/test/java/b/B.java"))))
                 .doesNotContain(exempt);
@@ -104,9 +112,9 @@ class LintTest {
     }
 
     private void plant(String folder, String type, String text) throws IOException {
-        Path sources = Files.createDirectories(planted.resolve("lint/src/" + folder + "/java/planted"));
+        Path sources = Files.createDirectories(planted.resolve("maven/lint/src/" + folder + "/java/planted"));
         Files.writeString(sources.resolve(type + ".java"), "package planted; " + text);
-        Files.writeString(planted.resolve("lint/pom.xml"), "");
-        Files.writeString(planted.resolve(Lint.EXEMPT), "lint/src/main/java/planted/Old.java\n");
+        Files.writeString(planted.resolve("maven/lint/pom.xml"), "");
+        Files.writeString(planted.resolve(Lint.EXEMPT), "maven/lint/src/main/java/planted/Old.java\n");
     }
 }

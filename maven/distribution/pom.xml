@@ -45,7 +45,7 @@
             <phase>prepare-package</phase>
             <configuration>
               <target>
-                <java jar="${project.basedir}/../cli/target/earshot-cli.jar" fork="true" failonerror="true" logError="true" output="${project.build.directory}/completion">
+                <java jar="${project.basedir}/../../cli/target/earshot-cli.jar" fork="true" failonerror="true" logError="true" output="${project.build.directory}/completion">
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="completion"/>
                 </java>
@@ -110,7 +110,7 @@
                   <target>
                     <property name="bundle" value="${project.build.directory}/central"/>
                     <delete dir="${bundle}" quiet="true"/>
-                    <copy todir="${bundle}"><fileset dir="${project.basedir}/../target/repository"/></copy>
+                    <copy todir="${bundle}"><fileset dir="${project.basedir}/../../target/repository"/></copy>
                     <checksum algorithm="MD5" fileext=".md5"><fileset dir="${bundle}" excludes="**/*.sha1"/></checksum>
                     <fail message="A release needs a Javadoc jar beside each sources jar; build it without -Dmaven.javadoc.skip.">
                       <condition>

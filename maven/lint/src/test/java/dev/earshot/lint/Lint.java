@@ -27,7 +27,7 @@ enum Lint {
             "-Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF -Xep:UnusedVariable:OFF -Xep:UnusedMethod:OFF"
                     + " -Xep:UnusedNestedClass:OFF -Xep:ClassCanBeStatic:OFF");
 
-    static final String EXEMPT = "lint/exempt.txt";
+    static final String EXEMPT = "maven/lint/exempt.txt";
 
     private static final String PLUGIN = "-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true"
             // javadoc checks its own tags, and knows @hidden on types
@@ -97,8 +97,10 @@ enum Lint {
     }
 
     private static List<Path> inModules(Path root, String folder) throws IOException {
-        try (Stream<Path> modules = Files.list(root)) {
-            return modules.filter(module -> Files.exists(module.resolve("pom.xml")))
+        try (Stream<Path> top = Files.list(root);
+                Stream<Path> ofMaven = Files.list(root.resolve("maven"))) {
+            return Stream.concat(top, ofMaven)
+                    .filter(module -> Files.exists(module.resolve("pom.xml")))
                     .map(module -> module.resolve(folder))
                     .filter(Files::isDirectory)
                     .sorted()

@@ -7,25 +7,25 @@
   </formats>
 
   <files>
-    <file><source>../earshot</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>unix</lineEnding></file>
+    <file><source>../../earshot</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>unix</lineEnding></file>
     <file><source>src/main/bin/earshot.cmd</source><outputDirectory>bin</outputDirectory><lineEnding>dos</lineEnding></file>
-    <file><source>../cli/target/earshot-cli.jar</source><outputDirectory>lib/earshot</outputDirectory></file>
-    <file><source>../LICENSE</source><outputDirectory>lib/earshot/licenses</outputDirectory></file>
-    <file><source>../NOTICE</source><outputDirectory>lib/earshot/licenses</outputDirectory></file>
+    <file><source>../../cli/target/earshot-cli.jar</source><outputDirectory>lib/earshot</outputDirectory></file>
+    <file><source>../../LICENSE</source><outputDirectory>lib/earshot/licenses</outputDirectory></file>
+    <file><source>../../NOTICE</source><outputDirectory>lib/earshot/licenses</outputDirectory></file>
     <file><source>target/completion</source><outputDirectory>share/bash-completion/completions</outputDirectory><destName>earshot</destName><lineEnding>unix</lineEnding></file>
   </files>
 
   <fileSets>
     <fileSet>
-      <directory>../cli/src/main/resources/dev/earshot/cli/launcher</directory>
+      <directory>../../cli/src/main/resources/dev/earshot/cli/launcher</directory>
       <outputDirectory>lib/earshot/launcher</outputDirectory>
       <excludes><exclude>build.sh</exclude></excludes>
       <lineEnding>unix</lineEnding>
     </fileSet>
     <fileSet><directory>src/main/licenses</directory><outputDirectory>lib/earshot/licenses</outputDirectory></fileSet>
-    <fileSet><directory>../target/repository</directory><outputDirectory>lib/earshot/repository</outputDirectory></fileSet>
+    <fileSet><directory>../../target/repository</directory><outputDirectory>lib/earshot/repository</outputDirectory></fileSet>
     <fileSet>
-      <directory>..</directory>
+      <directory>../..</directory>
       <outputDirectory>share/doc/earshot</outputDirectory>
       <includes>
         <include>*.md</include>

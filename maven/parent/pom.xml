@@ -5,6 +5,7 @@
     <groupId>dev.earshot</groupId>
     <artifactId>earshot</artifactId>
     <version>0.7.0</version>
+    <relativePath>../..</relativePath>
   </parent>
   <artifactId>earshot-parent</artifactId>
   <packaging>pom</packaging>

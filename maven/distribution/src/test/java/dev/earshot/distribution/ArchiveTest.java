@@ -105,8 +105,15 @@ class ArchiveTest {
         assertThat(Stream.of("LICENSE", "NOTICE", "z3.txt").map(prefix.resolve("lib/earshot/licenses")::resolve))
                 .allMatch(Files::isRegularFile);
         assertThat(prefix.resolve("share/doc/earshot/docs/tutorial.md")).isNotEmptyFile();
-        for (String module :
-                List.of("specs", "rounds-runtime", "verifier", "protocols", "experiments", "replicated-log", "cli", "maven-plugin")) {
+        for (String module : List.of(
+                "specs",
+                "rounds-runtime",
+                "verifier",
+                "protocols",
+                "experiments",
+                "replicated-log",
+                "cli",
+                "maven-plugin")) {
             for (String kind : List.of(".pom", ".jar", ".jar.sha1", "-sources.jar", "-javadoc.jar")) {
                 assertThat(prefix.resolve("lib/earshot/repository/dev/earshot/earshot-%1$s/%2$s/earshot-%1$s-%2$s%3$s"
                                 .formatted(module, VERSION, kind)))
@@ -193,7 +200,7 @@ class ArchiveTest {
     @Test
     void an_upgraded_project_gets_the_tested_versions_of_all_libraries() throws Exception {
         writeSettings();
-        Path released = Path.of("../cli/src/test/resources/releases/0.4.0/project-pom.xml");
+        Path released = Path.of("../../cli/src/test/resources/releases/0.4.0/project-pom.xml");
         Files.writeString(
                 Files.createDirectory(work.resolve("made")).resolve("pom.xml"),
                 Files.readString(released)
