@@ -49,7 +49,7 @@ open module dev.earshot.verifier {
     uses dev.earshot.verifier.Backend;
 
     provides dev.earshot.verifier.Backend with
-            dev.earshot.verifier.pipeline.Pipeline;
+            dev.earshot.verifier.pipeline.PipelineBackend;
     provides dev.earshot.specs.values.FieldLines with
             dev.earshot.verifier.bytecode.classes.FieldUses;
 }

@@ -194,7 +194,24 @@ class ArchitectureTest {
             .resideInAPackage("dev.earshot.verifier")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("..verifier.pipeline", "..verifier.runs", "..verifier.explore..", "..verifier.advice");
+            .resideInAnyPackage(
+                    "..verifier.pipeline",
+                    "..verifier.proof",
+                    "..verifier.crosscheck",
+                    "..verifier.runs",
+                    "..verifier.explore..",
+                    "..verifier.advice");
+
+    /** The assembler takes verdicts only from the gate. {@code Accounting} copies a finished report. */
+    @ArchTest
+    static final ArchRule reports_are_made_only_behind_the_proof_gate = noClasses()
+            .that()
+            .doNotHaveSimpleName("ReportAssembler")
+            .and()
+            .doNotBelongToAnyOf(Report.class, Accounting.class)
+            .should()
+            .callConstructorWhere(DescribedPredicate.describe(
+                    "a report is made", call -> call.getTargetOwner().isEquivalentTo(Report.class)));
 
     @ArchTest
     static final ArchRule the_prover_works_on_its_own_model_and_not_on_the_released_views = noClasses()

@@ -6,6 +6,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.liveness.LivenessCheck;
+import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.RoundChain;
@@ -17,18 +18,18 @@ import org.jspecify.annotations.NullMarked;
 /** A task for each proved termination claim. They start when all verdicts are final, so they change none. */
 @NullMarked
 final class LivenessTasks {
-    private final Context<?> context;
+    private final ProofContext<?> context;
     private final RoundSystem system;
     private final List<ClosingRule> rules;
     private final LivenessCheck check;
     private final boolean hasInferredGoals;
 
-    /** @param lemmas those that were inferred, and are proved with the claims */
-    LivenessTasks(Context<?> context, Lemmas lemmas, List<ClosingRule> rules) {
+    /** Tasks for the system of the context, with the lemmas that were inferred. They have not begun. */
+    LivenessTasks(ProofContext<?> context, List<ClosingRule> rules) {
         this.context = context;
-        this.system = lemmas.addedTo(context.system);
+        this.system = context.system;
         this.rules = rules;
-        this.hasInferredGoals = !lemmas.steps().isEmpty();
+        this.hasInferredGoals = !context.lemmas.steps().isEmpty();
         this.check = new LivenessCheck(system, rules);
     }
 

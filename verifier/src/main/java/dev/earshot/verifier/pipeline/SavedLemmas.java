@@ -5,14 +5,16 @@ import dev.earshot.verifier.inference.search.Restored;
 import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.pipeline.Proofs.Decision;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.store.LemmaFolder;
 import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
 final class SavedLemmas<P extends RoundProcess<?, ?>> {
     private static final int QUOTED_CHARS = 160;
 
-    private final Context<P> stated;
+    private final ProofContext<P> stated;
     private final Optional<LemmaFolder> folder;
     private final List<String> problems = new ArrayList<>();
     private final List<Search.Invariant> invariants = new ArrayList<>();
@@ -36,7 +38,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     private String text = "";
 
     /** @param whole the system with the claims that are not asked for, too */
-    SavedLemmas(Context<P> stated, RoundSystem whole, Optional<LemmaFolder> folder) {
+    SavedLemmas(ProofContext<P> stated, RoundSystem whole, Optional<LemmaFolder> folder) {
         this.stated = stated;
         this.folder = folder;
         try {
@@ -47,7 +49,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
                 steps = restored.steps();
                 invariants.addAll(restored.invariants());
                 // the author has pasted these
-                Set<String> taken = Strengthening.taken(stated);
+                Set<String> taken = InvariantStrengthening.taken(stated);
                 invariants.removeIf(it -> taken.contains(it.claim().name()));
             }
         } catch (IOException | RuntimeException e) {
@@ -56,34 +58,34 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     }
 
     /** The entry of the lemmas that have proved everything with this very file. */
-    Results.Entry<Lemmas> entry() {
+    Results.Entry<InferredLemmas> entry() {
         return stated.storedLemmas(text);
     }
 
     /** The decisions, if the lemmas that no run breaks prove everything. */
-    Optional<Strengthening.Result<P>> provingAll(Runnable crossChecks) {
+    Optional<DecidedSystem<P>> provingAll(Runnable crossChecks) {
         return guarded(() -> {
-            Set<String> broken = LemmaCheck.broken(stated, lemmas(steps).claims());
+            Set<String> broken = LemmaSampling.broken(stated, lemmas(steps).claims());
             invariants.removeIf(it -> broken.contains(it.claim().name()));
-            Context<P> stronger = stated.with(lemmas(steps));
+            ProofContext<P> stronger = stated.with(lemmas(steps));
             return stronger.trial()
                     .attempt(crossChecks, stronger::tellAll)
-                    .filter(Verification::areProved)
-                    .map(decided -> new Strengthening.Result<>(stronger, decided, Optional.empty(), List.of()));
+                    .filter(Decisions::areProved)
+                    .map(decided -> new DecidedSystem<>(stronger, decided));
         });
     }
 
     /** Drops invariants until the rest is inductive, and lets a search go on from there. */
-    Optional<Strengthening.Result<P>> extended(Strengthening<P> strengthening) {
+    Optional<DecidedSystem<P>> extended(InvariantStrengthening<P> strengthening) {
         return guarded(() -> {
             while (!invariants.isEmpty() && !stated.scheduler.isCancelled()) {
-                Context<P> stronger = stated.with(lemmas(List.of()));
-                Proofs proofs = stronger.trial();
+                ProofContext<P> stronger = stated.with(lemmas(List.of()));
+                ObligationProver proofs = stronger.trial();
                 if (drop(proofs.refuted().keySet().stream())) {
                     continue;
                 }
-                Map<ProofObligation, Decision> decided = proofs.decide(Set.of());
-                if (!drop(Verification.failed(decided, stated.options).keySet().stream())) {
+                Decisions decided = proofs.decide(Set.of());
+                if (!drop(decided.failed(stated.options).keySet().stream())) {
                     return Optional.of(strengthening.searchedFrom(invariants, stronger.system, decided));
                 }
             }
@@ -96,8 +98,8 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
         return invariants.removeIf(it -> names.contains(it.claim().name()));
     }
 
-    private Lemmas lemmas(List<Search.Step> with) {
-        return Lemmas.of(invariants, with, stated.system);
+    private InferredLemmas lemmas(List<Search.Step> with) {
+        return InferredLemmas.of(invariants, with, stated.system);
     }
 
     private <R> Optional<R> guarded(Supplier<Optional<R>> use) {
@@ -118,16 +120,16 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
      *
      * @param isFinal whether all claims were asked for, and the checks have ended without a doubt
      */
-    List<String> close(Verdicts verdicts, boolean isFinal) {
+    List<String> close(DecidedSystem<P> proofs, boolean isFinal) {
         if (folder.isEmpty()) {
             return List.of();
         }
         String name = "the lemma file " + folder.get().file(stated.protocol).getFileName();
         if (folder.get().saves()
                 && isFinal
-                && !(text.isEmpty() && verdicts.lemmas().isEmpty())) {
-            String next = verdicts.lemmas().text(stated.protocol, stated.system);
-            if (!Verification.areProved(verdicts.decided())
+                && !(text.isEmpty() && proofs.context().lemmas.isEmpty())) {
+            String next = proofs.context().lemmas.text(stated.protocol, stated.system);
+            if (!proofs.isAllProved()
                     && !next.lines().toList().containsAll(text.lines().toList())) {
                 return List.of(name + " is not replaced while a claim is open, since it would lose lemmas");
             }

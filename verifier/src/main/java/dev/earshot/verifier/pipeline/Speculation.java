@@ -1,162 +1,86 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.pipeline.Proofs.Decision;
-import dev.earshot.verifier.runs.RunSearches;
-import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.pipeline.FirstExploration.ProofState;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.Results;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 
 /**
- * The first proofs and the first runs, side by side. The proofs start on the guess that no run breaks a claim. If one
- * does, they are cancelled and their results are dropped, finished or not. So nothing depends on which task ends first.
+ * The first proofs and the first exploration, side by side. The proofs start on the guess that no run breaks a claim.
+ * If one does, they are cancelled and their results are dropped, finished or not. So nothing depends on which task ends
+ * first.
  *
  * @param <P> the processes
  */
 final class Speculation<P extends RoundProcess<?, ?>> {
-    /** How long proofs may keep the first exploration waiting for a thread. */
-    private static final Duration HEAD_START = Duration.ofSeconds(2);
+    /** What has become of the proofs. */
+    sealed interface Result {}
 
-    /** How far the proofs are. Only the thread that calls {@link #prove} changes it. */
-    private enum State {
-        /** A run against a claim cancels them. */
-        PROVING,
-        /** A run against a claim contradicts them. */
-        PROVED,
-        /** Something is open, so all claims have to be explored. */
-        FAILED
-    }
+    /** Every obligation is proved. The exploration may still be running. */
+    record AllProved(Decisions decisions) implements Result {}
+
+    /** Every obligation was tried, and no small group refutes one, but some have no proof. */
+    record SomeOpen(Decisions decisions, ObligationProver prover) implements Result {}
 
     /**
-     * That no run of the first exploration breaks a claim.
+     * The obligations are still to be decided: a small group or a run refutes one, or the check is a quick one.
      *
-     * @param largest the largest group that the budget let it enter
+     * @param prover has the work so far, unless a run has cancelled that
      */
-    private record Unbroken(int largest) {}
+    record Undecided(ObligationProver prover) implements Result {}
 
-    private final Context<P> context;
-    private final Prover prover;
-    private final Proofs proofs;
-    private final FutureTask<Map<String, Unbroken>> exploring;
-    private final RunSearches<P> runs;
+    private final ProofContext<P> context;
+    private final Prover solver;
+    private final ObligationProver prover;
+    private final FirstExploration<P> exploration;
 
-    private volatile State state;
-
-    /** Whether the exploration leaves out claims that the store has. */
-    private volatile boolean isPartial;
-
-    Speculation(Context<P> context) {
+    Speculation(ProofContext<P> context) {
         this.context = context;
-        this.state = context.options.quick() ? State.FAILED : State.PROVING;
-        this.prover = context.scheduler.prover(context.options.proving());
-        this.proofs = context.proofs(prover);
-        this.runs = context.searches(context.system, () -> state == State.FAILED && isPartial, this::refuted);
-        this.exploring = context.scheduler.task("first runs", this::explore);
+        this.solver = context.scheduler.prover(context.options.proving());
+        this.prover = context.proofs(solver);
+        this.exploration = new FirstExploration<>(
+                context, context.options.quick() ? ProofState.FAILED : ProofState.PROVING, solver::cancel);
+    }
+
+    FirstExploration<P> exploration() {
+        return exploration;
     }
 
     /**
-     * The decisions, unless a small group has a counterexample or nothing is to be proved.
+     * Tries the proofs.
      *
-     * @param crossChecks queues tasks for the threads that the proofs leave idle
+     * @param startChecks queues tasks for the threads that the proofs leave idle; it may be run twice
      */
-    Optional<Map<ProofObligation, Decision>> prove(Runnable crossChecks) {
-        if (state == State.FAILED) {
-            return Optional.empty();
+    Result prove(Runnable startChecks) {
+        Optional<Decisions> decisions = context.options.quick() ? Optional.empty() : attempt(startChecks);
+        if (decisions.filter(Decisions::areProved).isPresent()) {
+            exploration.proofsAre(ProofState.PROVED);
+            return new AllProved(decisions.get());
         }
-        prover.beforeLongAttempts(this::sample);
-        context.scheduler.atTheLatest(HEAD_START, exploring);
-        Optional<Map<ProofObligation, Decision>> decided = proofs.attempt(
+        exploration.proofsAre(ProofState.FAILED);
+        startChecks.run();
+        // only the end of the exploration tells whether it has cancelled the solver
+        exploration.await();
+        if (solver.isCancelled()) {
+            return new Undecided(context.proofs(context.prover));
+        }
+        return decisions.isPresent() ? new SomeOpen(decisions.get(), prover) : new Undecided(prover);
+    }
+
+    private Optional<Decisions> attempt(Runnable startChecks) {
+        solver.beforeLongAttempts(exploration::sampleBeforeLongProofs);
+        exploration.startAfterHeadStart();
+        return prover.attempt(
                 () -> {
-                    context.scheduler.queue(exploring);
-                    crossChecks.run();
+                    exploration.queue();
+                    startChecks.run();
                 },
                 proved -> {
-                    state = State.PROVED;
+                    exploration.proofsAre(ProofState.PROVED);
                     context.tellAll(proved);
                 });
-        state = decided.filter(Verification::areProved).isPresent() ? State.PROVED : State.FAILED;
-        return decided;
-    }
-
-    /** Queues the first runs alone, for obligations that are all proved. */
-    Speculation<P> afterProofs() {
-        state = State.PROVED;
-        context.scheduler.queue(exploring);
-        return this;
-    }
-
-    /** Stores the first runs after inference has proved all, unless they were cut short. */
-    void keepFirstRuns() {
-        if (!isPartial) {
-            crossCheck();
-        }
-    }
-
-    /** The proofs, unless a run has cancelled them. */
-    Optional<Proofs> proofs() {
-        return prover.isCancelled() ? Optional.empty() : Optional.of(proofs);
-    }
-
-    /** The first runs as a cross-check, after all was proved. */
-    RunSearches<P> crossCheck() {
-        Map<String, Unbroken> explored = Workers.result(exploring);
-        if (runs.broken().isEmpty()) {
-            explored.forEach((claim, found) -> unbroken(claim).keep(found));
-        }
-        return runs;
-    }
-
-    /** The first runs against all claims, whatever the store has: what they cover guides the later searches. */
-    RunSearches<P> firstRuns() {
-        exploring.run();
-        Workers.result(exploring);
-        if (!isPartial) {
-            return runs;
-        }
-        RunSearches<P> again = context.searches(context.system, () -> false, context::tellRefuted);
-        again.first(again.open(), Integer.MAX_VALUE, () -> false);
-        return again;
-    }
-
-    private synchronized void sample() {
-        if (state == State.PROVING) {
-            exploring.run();
-            Workers.result(exploring);
-            runs.beforeLongProofs();
-        }
-    }
-
-    private void refuted(String claim, Trace run) {
-        if (state == State.PROVING) {
-            prover.cancel();
-        }
-        context.tellRefuted(claim, run);
-    }
-
-    /** Explores the claims that the store does not have, and returns how far. */
-    private Map<String, Unbroken> explore() {
-        Set<String> claims = runs.open();
-        Map<String, Unbroken> stored = new LinkedHashMap<>();
-        if (state != State.FAILED) {
-            claims.forEach(claim -> unbroken(claim).find().ifPresent(found -> stored.put(claim, found)));
-        }
-        isPartial = claims.removeAll(stored.keySet());
-        // few claims tell fewer states apart, and would be explored further than all together
-        int largest = stored.values().stream().mapToInt(Unbroken::largest).max().orElse(Integer.MAX_VALUE);
-        Unbroken found = new Unbroken(runs.first(claims, largest, () -> state == State.PROVED));
-        return claims.stream().collect(Collectors.toMap(claim -> claim, claim -> found));
-    }
-
-    private Results.Entry<Unbroken> unbroken(String claim) {
-        return context.results.of(Unbroken.class, () -> context.ofRuns(context.read, claim));
     }
 }

@@ -1,4 +1,8 @@
-/** Runs the tasks of a verification, and derives its report from their results. */
+/**
+ * Runs the stages of a verification, from the class files to the report. Begin with {@link
+ * dev.earshot.verifier.pipeline.Verification}; {@link dev.earshot.verifier.pipeline.ProofGate} says what {@code PROVED}
+ * requires.
+ */
 @NullMarked
 package dev.earshot.verifier.pipeline;
 

@@ -16,7 +16,6 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.guards.Miniature;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,15 +199,10 @@ class MiniaturesTest {
 
     @Tag("medium")
     @Test
-    void a_misreading_behind_a_large_constant_is_caught() throws NoSuchMethodException {
-        Method max = Math.class.getMethod("max", int.class, int.class);
-        Method min = Math.class.getMethod("min", int.class, int.class);
-
+    void a_misreading_behind_a_large_constant_is_caught() {
         Map.of(Large.class, "2 for 400, what", Between.class, "4 for 5000000000, what")
-                .forEach((type, copy) -> assertThatThrownBy(() -> ReaderMutants.with(
-                                max,
-                                right -> ReaderMutants.meanings().get(min),
-                                () -> verified(Protocol.of(type, Map.of()))))
+                .forEach((type, copy) -> assertThatThrownBy(
+                                () -> PlantedMisreading.maxAsMin(() -> verified(Protocol.of(type, Map.of()))))
                         .hasMessageContaining(copy)
                         .hasMessageContaining("differs from what the code does"));
     }

@@ -1,0 +1,27 @@
+package dev.earshot.verifier.crosscheck;
+
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.smt.Certificate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What the proofs and the searches for runs have found, as the cross-checks see it.
+ *
+ * @param context the system that the obligations are of
+ * @param claims those that are proved if no check contradicts
+ * @param brokenByRun by claim, a run that a search has found against it
+ * @param excludesRuns whether the proofs say that no run breaks the claim of this name
+ * @param certificates the proofs for a second solver; empty if none is to be asked in this verification
+ */
+public record ProofsToCheck(
+        ProofContext<?> context,
+        Decisions decisions,
+        ProvedClaims claims,
+        Map<String, Trace> brokenByRun,
+        Predicate<String> excludesRuns,
+        Optional<Map<ProofObligation, Certificate>> certificates) {}

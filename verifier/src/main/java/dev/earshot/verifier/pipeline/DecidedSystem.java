@@ -1,0 +1,37 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ProofContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A transition system, perhaps with inferred lemmas, and what became of its obligations.
+ *
+ * @param openGoal the goal that inference could not close
+ * @param notes why inference has failed, or its lemmas are not used
+ * @param <P> the processes
+ */
+record DecidedSystem<P extends RoundProcess<?, ?>>(
+        ProofContext<P> context, Decisions decisions, Optional<Search.Open> openGoal, List<String> notes) {
+    /** A system of which inference has nothing to tell. */
+    DecidedSystem(ProofContext<P> context, Decisions decisions) {
+        this(context, decisions, Optional.empty(), List.of());
+    }
+
+    boolean isAllProved() {
+        return decisions.areProved();
+    }
+
+    /** The names of the obligations that have failed. */
+    Set<String> unproved() {
+        return decisions.failed(context.options).keySet().stream()
+                .map(ProofObligation::name)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,75 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.account.Account;
+import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.SearchListener;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.ProofContext;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Tells the goal of a search, and each claim whose last open obligation it closes. */
+final class InferenceProgress implements SearchListener {
+    private final ProofContext<?> stated;
+    private final long effort;
+    private final List<Search.Invariant> known;
+    private final List<ProofObligation> open;
+    private final Set<String> untold = new LinkedHashSet<>();
+
+    /**
+     * @param known the invariants that the search starts from
+     * @param decided the obligations with these
+     */
+    InferenceProgress(ProofContext<?> stated, long effort, List<Search.Invariant> known, Decisions decided) {
+        this.stated = stated;
+        this.effort = effort;
+        this.known = known;
+        this.open = new ArrayList<>(decided.failed(stated.options).keySet());
+        Account authored = Account.of(stated.protocol.spec());
+        decided.byObligation().keySet().stream()
+                .map(ProofObligation::claim)
+                .filter(authored::has)
+                .forEach(untold::add);
+    }
+
+    /** The known lemmas, and these. */
+    InferredLemmas with(List<Search.Invariant> invariants, List<Search.Step> steps) {
+        return InferredLemmas.of(
+                Stream.concat(known.stream(), invariants.stream()).toList(), steps, stated.system);
+    }
+
+    @Override
+    public void at(int done, int total, String task) {
+        stated.progress.at(done, total, task);
+    }
+
+    @Override
+    public void pursues(ProofObligation obligation, LongSupplier spent) {
+        stated.progress.resisting(obligation.name(), () ->
+                (int) Math.max(0, 100 - 100 * spent.getAsLong() / Math.max(1, effort)));
+    }
+
+    @Override
+    public void closed(ProofObligation obligation, List<Search.Invariant> invariants, List<Search.Step> steps) {
+        open.removeIf(it -> it.name().equals(obligation.name()));
+        tell(with(invariants, steps));
+    }
+
+    /** Tells the claims that have no open obligation, and rest on none. */
+    void tell(InferredLemmas lemmas) {
+        List<String> closed = untold.stream()
+                .filter(claim -> open.stream()
+                        .noneMatch(it -> it.isFoundation() || it.claim().equals(claim)))
+                .toList();
+        closed.forEach(untold::remove);
+        if (!stated.scheduler.isCancelled()) {
+            stated.progress.closed(closed, lemmas.statements(), lemmas.text(stated.protocol, stated.system));
+        }
+    }
+}

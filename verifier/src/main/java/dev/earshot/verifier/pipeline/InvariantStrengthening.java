@@ -1,0 +1,172 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.lemmas.LemmaText;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.Decision;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.store.StoredTerm;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Asks the search for the invariants that a specification lacks, and decides all obligations anew with them. They are
+ * used only if each of their own obligations is proved, and no proof is lost.
+ *
+ * @param <P> the processes
+ */
+final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
+    private final ProofContext<P> stated;
+    private final Decisions before;
+
+    InvariantStrengthening(ProofContext<P> stated, Decisions before) {
+        this.stated = stated;
+        this.before = before;
+    }
+
+    /** Whether an obligation is false, and an invariant may change that. None helps where only the prover fails. */
+    static boolean mayHelp(Decisions decisions) {
+        return decisions.byObligation().entrySet().stream()
+                .anyMatch(each -> each.getKey().restsOnInvariants()
+                        && each.getValue().outcome().orElse(null) instanceof Outcome.Refuted);
+    }
+
+    /**
+     * Searches invariants, and proves them. A search from saved lemmas comes first. If it leaves something open, the
+     * search without them follows, so that no file loses a proof.
+     */
+    DecidedSystem<P> searched(SavedLemmas<P> saved) {
+        if (!stated.scheduler.isCancelled()) {
+            stated.progress.inferring();
+        }
+        Optional<DecidedSystem<P>> extended = saved.extended(this);
+        if (extended.filter(DecidedSystem::isAllProved).isPresent()) {
+            return extended.get();
+        }
+        DecidedSystem<P> anew = searchedFrom(List.of(), stated.system, before);
+        return extended.filter(it -> anew.unproved().containsAll(it.unproved())).orElse(anew);
+    }
+
+    /** Searches the invariants that a system lacks which has the known ones, and these decisions. */
+    DecidedSystem<P> searchedFrom(List<Search.Invariant> known, RoundSystem system, Decisions decided) {
+        Prover prover = stated.scheduler.prover(stated.options.proving());
+        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
+        long effort = (long) (share * Search.EFFORT);
+        InferenceProgress progress = new InferenceProgress(stated, effort, known, decided);
+        progress.tell(progress.with(List.of(), List.of()));
+        Search.Found found;
+        try {
+            Session session = new Session(system, prover, stated.session.groups());
+            found = DeepStack.call(() -> Search.run(
+                    stated.protocol, stated.instances::among, session, prover, taken(stated), effort, progress));
+        } catch (RuntimeException e) {
+            // the verdicts from the stated invariants do not depend on the search
+            return unchanged("the search for invariants failed; please report it with the algorithm: " + e);
+        } finally {
+            stated.progress.searched();
+        }
+        List<String> notes = switch (found.ending()) {
+            case PROVED, CANCELLED -> List.of();
+            case STUCK ->
+                List.of("inference found no invariants for the open goal; state one, and it looks for the rest");
+            case EXHAUSTED ->
+                List.of("inference reached its budget; state an invariant for the open goal, or raise --effort");
+            case REFUTED -> List.of("inference stopped, as one of its random runs breaks a claim; try earshot sample");
+        };
+        return proved(progress.with(found.invariants(), found.steps()), found.open(), notes);
+    }
+
+    /** Checks and proves lemmas, wherever they come from. */
+    DecidedSystem<P> proved(InferredLemmas lemmas, Optional<Search.Open> open, List<String> notes) {
+        if (lemmas.isEmpty() || stated.scheduler.isCancelled()) {
+            return new DecidedSystem<>(stated, before, open, notes);
+        }
+        Optional<String> fault = malformed(lemmas)
+                .map(name -> '"' + name + "\" is no new claim about a state")
+                .or(() -> LemmaSampling.broken(stated, lemmas.claims()).stream()
+                        .findFirst()
+                        .map(name -> "a run breaks \"" + name + '"'));
+        if (fault.isPresent()) {
+            return rejected(fault.get());
+        }
+        ProofContext<P> stronger = stated.with(lemmas);
+        Decisions decided = stronger.proofs(stronger.prover).decide(Set.of());
+        Set<String> wereProved = before.byObligation().values().stream()
+                .filter(Decision::isProved)
+                .map(each -> each.report().name())
+                .collect(Collectors.toSet());
+        for (Map.Entry<ProofObligation, Decision> each : decided.byObligation().entrySet()) {
+            if (!each.getValue().isProved()
+                    && (stronger.isInferred(each.getKey())
+                            || wereProved.contains(each.getKey().name()))) {
+                return rejected("with it, \"" + each.getKey().name() + "\" is "
+                        + each.getValue().report().verdict().strength());
+            }
+        }
+        stronger.tellAll(decided);
+        return decided.areProved()
+                ? new DecidedSystem<>(stronger, decided)
+                : new DecidedSystem<>(stronger, decided, open, notes);
+    }
+
+    /** Induction is unsound for a formula about heard-of sets or the next state, as these change their meaning. */
+    private Optional<String> malformed(InferredLemmas lemmas) {
+        Set<String> taken = taken(stated);
+        for (InferredLemmas.Invariant each : lemmas.invariants()) {
+            if (!taken.add(each.name()) || !isOfState(each.at().values())) {
+                return Optional.of(each.name());
+            }
+        }
+        return lemmas.steps().stream()
+                .filter(step -> !isOfState(step.at().values()))
+                .findFirst()
+                .map(step ->
+                        stated.system.terminations().get(step.termination()).name());
+    }
+
+    private boolean isOfState(Collection<StoredTerm> formulas) {
+        List<Function> known = LemmaText.vocabulary(stated.system);
+        return formulas.stream()
+                .map(StoredTerm::term)
+                .allMatch(it -> it.free().isEmpty()
+                        && Rewriting.functions(it).stream()
+                                .allMatch(used -> known.contains(used) || used.role() == Role.UNSPECIFIED));
+    }
+
+    /** The names that no lemma may have: obligations, runs and the proofs of parts refer to a claim by its name. */
+    static Set<String> taken(ProofContext<?> stated) {
+        Set<String> taken = FoundNames.taken(stated.system);
+        Account.of(stated.protocol.spec()).entries().forEach(it -> taken.add(it.name()));
+        stated.system.settled().forEach(part -> taken.addAll(part.claims()));
+        taken.addAll(List.of(Obligations.DEFINEDNESS, Violation.DEFINEDNESS));
+        return taken;
+    }
+
+    private DecidedSystem<P> rejected(String why) {
+        return unchanged("what was inferred is not used: " + why);
+    }
+
+    private DecidedSystem<P> unchanged(String note) {
+        return new DecidedSystem<>(stated, before, Optional.empty(), List.of(note));
+    }
+}

@@ -1,0 +1,73 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.advice.Adviser;
+import dev.earshot.verifier.advice.Finding;
+import dev.earshot.verifier.counterexample.Counterexamples;
+import dev.earshot.verifier.counterexample.Execution;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.Suggestions;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.session.Session;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Shows the goal that inference left open by an executed round. The counterexample to a property is otherwise just a
+ * state in which it is false.
+ */
+final class OpenGoalExample {
+    private OpenGoalExample() {}
+
+    /** The claim with the search's step and the advice on that; empty unless the real code reproduces it. */
+    static <P extends RoundProcess<?, ?>> Optional<ClaimReport> of(
+            ProofContext<P> context, Search.Open open, ClaimReport claim) {
+        ProofObligation goal = open.obligation();
+        if (!claim.name().equals(open.claim())
+                || !(claim.verdict() instanceof Verdict.NotInductive)
+                || open.step().isEmpty()
+                || (goal.kind() != Obligation.Kind.KEPT && goal.kind() != Obligation.Kind.STEP)) {
+            return Optional.empty();
+        }
+        Structure model = open.step().get();
+        Session session = new Session(open.system(), context.prover, context.session.groups());
+        Adviser adviser = new Adviser(
+                context.protocol, session, context.options.proving(), Set.of(), () -> Suggestions.Found.NONE);
+        if (adviser.isRestricted(goal)
+                || !(new Counterexamples<>(context.instances.loader(), open.system()).execute(goal, model)
+                        instanceof Execution.Reproduced step)) {
+            return Optional.empty();
+        }
+        Finding finding = adviser.ofFalse(goal, model, Optional.of(step.trace()));
+        Verdict verdict = new Verdict.NotInductive(
+                step.trace(),
+                ObligationProver.parts(context.culprits, context.protocol.type().getName(), step.trace()),
+                finding.next());
+        // a property has no obligation across a round, so the step explains its first open one
+        Optional<ObligationReport> shown = claim.obligations().stream()
+                .filter(it -> it.verdict() instanceof Verdict.NotInductive)
+                .min(Comparator.comparing(it -> !it.name().equals(goal.name())));
+        List<ObligationReport> obligations = claim.obligations().stream()
+                .map(it -> shown.equals(Optional.of(it))
+                        ? new ObligationReport(it.name(), it.where(), verdict, it.effort(), it.time(), it.cached())
+                        : it)
+                .toList();
+        return Optional.of(new ClaimReport(
+                claim.name(),
+                claim.kind(),
+                claim.where(),
+                verdict,
+                claim.scope(),
+                obligations,
+                Optional.of(finding.diagnosis())));
+    }
+}

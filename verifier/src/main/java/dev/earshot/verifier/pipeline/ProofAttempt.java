@@ -1,0 +1,91 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.runs.RunSearches;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The proofs and the runs that {@link ProofStages} has found so far. Each stage reads it and may improve it.
+ *
+ * @param <P> the processes
+ */
+final class ProofAttempt<P extends RoundProcess<?, ?>> {
+    private final DecidedSystem<P> firstProofs;
+    private final FirstExploration<P> exploration;
+    private final SavedLemmas<P> lemmaFile;
+    private DecidedSystem<P> proofs;
+    private Optional<OpenClaimAdvice> earlyAdvice = Optional.empty();
+    private List<String> notes = List.of();
+    private boolean isSettled;
+
+    ProofAttempt(DecidedSystem<P> firstProofs, FirstExploration<P> exploration, SavedLemmas<P> lemmaFile) {
+        this.firstProofs = firstProofs;
+        this.exploration = exploration;
+        this.lemmaFile = lemmaFile;
+        this.proofs = firstProofs;
+    }
+
+    /** The proofs before inference. */
+    DecidedSystem<P> firstProofs() {
+        return firstProofs;
+    }
+
+    /** The proofs that the report is to have. */
+    DecidedSystem<P> proofs() {
+        return proofs;
+    }
+
+    void use(DecidedSystem<P> better) {
+        proofs = better;
+    }
+
+    FirstExploration<P> exploration() {
+        return exploration;
+    }
+
+    /** The searches for runs, with what they have found. Waits for the first exploration. */
+    RunSearches<P> runs() {
+        return exploration.await();
+    }
+
+    SavedLemmas<P> lemmaFile() {
+        return lemmaFile;
+    }
+
+    /** Whether no run can break a claim, so that later stages have nothing to add. */
+    boolean isSettled() {
+        return isSettled;
+    }
+
+    void settle() {
+        isSettled = true;
+    }
+
+    /** What was searched in vain, or why it need not be. */
+    List<String> notes() {
+        return Stream.concat(notes.stream(), proofs.notes().stream()).toList();
+    }
+
+    void note(List<String> more) {
+        notes = Stream.concat(notes.stream(), more.stream()).toList();
+    }
+
+    /** Keeps advice that was given before the costly searches, so that it is not worked out twice. */
+    void keep(OpenClaimAdvice advice) {
+        earlyAdvice = Optional.of(advice);
+    }
+
+    /** The claims, with a diagnosis and a next step for each that is open. */
+    List<ClaimReport> withAdvice(List<ClaimReport> claims) {
+        OpenClaimAdvice advice = earlyAdvice
+                .filter(it -> it.fits(claims))
+                .orElseGet(() -> new OpenClaimAdvice(claims, proofs.context(), proofs.decisions()));
+        proofs.openGoal()
+                .ifPresent(goal -> claims.forEach(claim ->
+                        OpenGoalExample.of(proofs.context(), goal, claim).ifPresent(advice::adopt)));
+        return advice.advised(claims);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.crosscheck.CheckResult;
+import dev.earshot.verifier.crosscheck.CheckResults;
+import dev.earshot.verifier.crosscheck.RequiredCheck;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The one place that lets {@code PROVED} into a report. A claim is reported as proved only if all of this holds:
+ *
+ * <ol>
+ *   <li>The reader has translated the code and the claims without a refusal. Otherwise there is no provisional verdict.
+ *   <li>Its provisional verdict, from {@link VerdictDerivation}, is {@code PROVED}. That takes a proof of its own
+ *       obligations and of all that it rests on: the invariants, definedness, and that the assumptions can be met. The
+ *       premises of each proof are known to be satisfiable, no run breaks the claim or an invariant, and a run reaches
+ *       the start of a termination claim. In a sequence, the report on a part may stand for obligations; that report
+ *       has passed this gate too.
+ *   <li>No cross-check contradicts the proofs.
+ *   <li>Every row of {@link RequiredCheck} has a result. A partial result suffices.
+ *   <li>The verification was not cancelled.
+ * </ol>
+ *
+ * <p>{@link ReportAssembler} takes the verdicts on claims only as {@link FinalVerdicts}, which only {@link #admit} makes.
+ */
+final class ProofGate {
+    /** The verdicts of a report. */
+    static final class FinalVerdicts {
+        private final List<ClaimReport> claims;
+        private final boolean areProofsWithheld;
+
+        private FinalVerdicts(List<ClaimReport> claims, boolean areProofsWithheld) {
+            this.claims = List.copyOf(claims);
+            this.areProofsWithheld = areProofsWithheld;
+        }
+
+        List<ClaimReport> claims() {
+            return claims;
+        }
+
+        /** Whether the gate was shut, so that every claim with a proof is reported as unknown. */
+        boolean areProofsWithheld() {
+            return areProofsWithheld;
+        }
+    }
+
+    private ProofGate() {}
+
+    /**
+     * Makes provisional verdicts final.
+     *
+     * @throws AssertionError with the evidence, if a check has found a fault that a report cannot show; or if a check has
+     *     no result
+     */
+    static FinalVerdicts admit(List<ClaimReport> provisional, CheckResults checks) {
+        Optional<CheckResult.Contradicted> contradiction = checks.contradiction();
+        Optional<AssertionError> evidence = contradiction.flatMap(CheckResult.Contradicted::error);
+        if (evidence.isPresent()) {
+            throw evidence.get();
+        }
+        if (checks.wasCancelled()) {
+            return withheld(provisional, "cancelled, perhaps before the cross-checks ended");
+        }
+        if (contradiction.isPresent()) {
+            return withheld(provisional, contradiction.get().reason() + ", so none is relied on");
+        }
+        if (!checks.missing().isEmpty()) {
+            throw new AssertionError("these cross-checks have no result: " + checks.missing());
+        }
+        return new FinalVerdicts(provisional, false);
+    }
+
+    private static FinalVerdicts withheld(List<ClaimReport> claims, String why) {
+        Verdict unknown = new Verdict.Unknown(why, Optional.empty(), "");
+        return new FinalVerdicts(
+                claims.stream()
+                        .map(it -> it.verdict() instanceof Verdict.Proved
+                                ? new ClaimReport(
+                                        it.name(), it.kind(), it.where(), unknown, it.scope(), it.obligations())
+                                : it)
+                        .toList(),
+                true);
+    }
+}

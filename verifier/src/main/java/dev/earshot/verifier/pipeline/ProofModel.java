@@ -1,0 +1,77 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.bytecode.ClosingRule;
+import dev.earshot.verifier.composition.Composition;
+import dev.earshot.verifier.crosscheck.ReadProtocol;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The transition system that a verification works on, and where it comes from.
+ *
+ * @param subject the protocol, and what was read of it
+ * @param closingRules the {@code enough} of each round that has one
+ * @param composition the system with all its claims, and what is proved of its parts if it is a sequence
+ * @param system what is to be proved: the claims that were asked for, and auxiliary invariants
+ * @param <P> the processes
+ */
+record ProofModel<P extends RoundProcess<?, ?>>(
+        ReadProtocol<P> subject, List<ClosingRule> closingRules, Composition composition, RoundSystem system) {
+    /** Which auxiliary invariants were chosen. They have obligations like any other, so the choice is not trusted. */
+    private record Chosen(List<String> invariants) {}
+
+    /**
+     * The model for these claims, or for all if none is named.
+     *
+     * @param verifier verifies a part of a sequence on its own
+     */
+    static <P extends RoundProcess<?, ?>> ProofModel<P> of(
+            ReadProtocol<P> subject,
+            List<ClosingRule> closingRules,
+            Set<String> asked,
+            Function<Protocol<?>, Report> verifier) {
+        Composition composition = Composition.of(subject.protocol(), subject.simplified(), verifier);
+        RoundSystem whole = composition.system();
+        RoundSystem system = withAuxiliaryInvariants(subject, asked.isEmpty() ? whole : whole.withClaims(asked));
+        // two proved parts have had all random cases on the same code; the solver still makes one for each missed
+        // branch
+        boolean isValidatedInParts = system.settled().size() >= 2;
+        return new ProofModel<>(
+                isValidatedInParts ? subject.withFewerCases() : subject,
+                List.copyOf(closingRules),
+                composition,
+                system);
+    }
+
+    private static RoundSystem withAuxiliaryInvariants(ReadProtocol<?> subject, RoundSystem stated) {
+        RoutineInvariants guessed = RoutineInvariants.of(subject.setup().reader(), subject.protocol(), stated);
+        if (guessed.isNeedless()) {
+            return guessed.with(List.of());
+        }
+        Settings proving = subject.options().proving();
+        Chosen chosen = subject.results()
+                .of(Chosen.class, () -> List.of(guessed.system(), guessed.guesses(), proving))
+                .orElse(() -> new Chosen(guessed.chosen(subject.scheduler().prover(proving))));
+        return guessed.with(chosen.invariants());
+    }
+
+    /** Generates the obligations of the system. */
+    ProofContext<P> withObligations() {
+        return new ProofContext<>(
+                subject.protocol(),
+                subject.asRead(),
+                system,
+                subject.code(),
+                subject.results(),
+                subject.scheduler(),
+                subject.setup());
+    }
+}

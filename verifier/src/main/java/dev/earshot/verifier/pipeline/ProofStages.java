@@ -1,0 +1,177 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.crosscheck.CrossCheckRunner;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.runs.RunSearches;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The order in which a verification looks for proofs and for runs against the claims. {@link #run} has that order.
+ *
+ * <p>Each stage tests for itself whether it applies, and none gives a verdict. So a change of the order can cost time or
+ * lose a proof, but it cannot let a claim past a check.
+ *
+ * @param <P> the processes
+ */
+final class ProofStages<P extends RoundProcess<?, ?>> {
+    private final CrossCheckRunner checks;
+    private final SavedLemmas<P> lemmaFile;
+
+    /** The stated claims, with the lemmas that the store has if those have proved exactly this input before. */
+    private final ProofContext<P> context;
+
+    /** Generates the obligations, and reads the lemma file. */
+    ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
+        Backend.Setup setup = model.subject().setup();
+        boolean infers = setup.inference() == Backend.Inference.PROVE;
+        ProofContext<P> stated = model.withObligations();
+        this.checks = checks;
+        this.lemmaFile = new SavedLemmas<>(
+                stated, model.composition().system(), setup.lemmas().filter(any -> infers));
+        this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
+    }
+
+    /** Decides every obligation once, and then works on what is open until a stage settles it. */
+    ProofAttempt<P> run() {
+        ProofAttempt<P> attempt = proveFromSavedLemmas().orElseGet(this::proveFromStatedInvariants);
+        List<Consumer<ProofAttempt<P>>> whileOpen =
+                List.of(this::inferInvariants, this::adviseEarly, this::searchLongerRuns);
+        for (Consumer<ProofAttempt<P>> stage : whileOpen) {
+            if (!attempt.isSettled()) {
+                stage.accept(attempt);
+            }
+        }
+        return attempt;
+    }
+
+    /** Tries the lemmas of the lemma file. An edit that keeps them true ends here. */
+    private Optional<ProofAttempt<P>> proveFromSavedLemmas() {
+        if (!mayInfer()) {
+            return Optional.empty();
+        }
+        return lemmaFile.provingAll(checks::startOnReading).map(proofs -> {
+            ProofAttempt<P> attempt =
+                    new ProofAttempt<>(proofs, FirstExploration.afterProofs(proofs.context()), lemmaFile);
+            settleByLemmas(attempt);
+            return attempt;
+        });
+    }
+
+    /**
+     * Tries all proofs beside the first exploration; a specification with all its invariants ends here. Otherwise the
+     * cheap searches for runs follow.
+     */
+    private ProofAttempt<P> proveFromStatedInvariants() {
+        Speculation<P> speculation = new Speculation<>(context);
+        Speculation.Result result = speculation.prove(() -> checks.startOnObligations(context));
+        if (result instanceof Speculation.AllProved proved) {
+            ProofAttempt<P> attempt = new ProofAttempt<>(
+                    new DecidedSystem<>(context, proved.decisions()), speculation.exploration(), lemmaFile);
+            attempt.settle();
+            return attempt;
+        }
+        Decisions decisions =
+                decideWithCheapSearches(result, speculation.exploration().await());
+        return new ProofAttempt<>(new DecidedSystem<>(context, decisions), speculation.exploration(), lemmaFile);
+    }
+
+    private Decisions decideWithCheapSearches(Speculation.Result result, RunSearches<P> runs) {
+        ObligationProver prover;
+        Decisions decisions;
+        if (result instanceof Speculation.SomeOpen open) {
+            // a claim that resists its proof is often false in a large group; the decisions assumed that it is not
+            runs.beforeLongProofs();
+            boolean stand = runs.broken().isEmpty();
+            prover = stand ? open.prover() : context.proofs(context.prover);
+            decisions = stand ? open.decisions() : decideAfterRuns(prover, runs);
+        } else {
+            prover = ((Speculation.Undecided) result).prover();
+            decisions = decideAfterRuns(prover, runs);
+        }
+        context.tellAll(decisions);
+        runs.afterProofs(decisions.failed(context.options), prover::remainder);
+        return decisions;
+    }
+
+    /** Looks for runs against the claims that small groups put in doubt, and tries the proofs that are still of use. */
+    private Decisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
+        Map<ProofObligation, Integer> refuted = prover.refuted();
+        if (mayInfer() && refuted.keySet().stream().anyMatch(ProofObligation::restsOnInvariants)) {
+            runs.expectInference();
+        }
+        runs.beforeProofs(context.obligations, refuted, prover::remainder);
+        return prover.decide(runs.broken().keySet());
+    }
+
+    /** Searches the invariants that the specification lacks, and decides all obligations again with them. */
+    private void inferInvariants(ProofAttempt<P> attempt) {
+        if (!attempt.runs().isUndecided() || !isForInference(attempt)) {
+            return;
+        }
+        attempt.use(new InvariantStrengthening<>(context, attempt.firstProofs().decisions()).searched(lemmaFile));
+        if (attempt.proofs().isAllProved()) {
+            attempt.exploration().storeIfComplete();
+            settleByLemmas(attempt);
+        }
+    }
+
+    /** Where no invariants are inferred, advises the author before the costly searches, which that can make needless. */
+    private void adviseEarly(ProofAttempt<P> attempt) {
+        if (!attempt.runs().isUndecided()
+                || isForInference(attempt)
+                || context.options.quick()
+                || context.scheduler.isCancelled()) {
+            return;
+        }
+        Decisions decisions = attempt.firstProofs().decisions();
+        List<ClaimReport> claims = new VerdictDerivation(context, decisions, Map.of(), Set.of(), false).claims();
+        OpenClaimAdvice advice = new OpenClaimAdvice(claims, context, decisions);
+        attempt.keep(advice);
+        advice.giveEarly(claims, claim -> {
+            if (!context.scheduler.isCancelled()) {
+                context.progress.advised(claim);
+            }
+        });
+        if (advice.lacksOnlyInvariants()) {
+            attempt.note(List.of("the claims are true: adding the inferred invariants proves them"));
+            attempt.settle();
+        }
+    }
+
+    /** The costly searches for runs against the open claims. A refutation is reported without inferred lemmas. */
+    private void searchLongerRuns(ProofAttempt<P> attempt) {
+        RunSearches<P> runs = attempt.runs();
+        runs.last(() -> false);
+        attempt.note(runs.notes());
+        if (!runs.broken().isEmpty()) {
+            attempt.use(attempt.firstProofs());
+        }
+    }
+
+    /** Ends an attempt in which lemmas have proved everything, and stores those for the next verification. */
+    private void settleByLemmas(ProofAttempt<P> attempt) {
+        if (attempt.runs().broken().isEmpty()) {
+            lemmaFile.entry().keep(attempt.proofs().context().lemmas);
+        }
+        attempt.settle();
+    }
+
+    private boolean mayInfer() {
+        return context.inference == Backend.Inference.PROVE && context.lemmas.isEmpty() && !context.options.quick();
+    }
+
+    private boolean isForInference(ProofAttempt<P> attempt) {
+        return mayInfer()
+                && InvariantStrengthening.mayHelp(attempt.firstProofs().decisions());
+    }
+}

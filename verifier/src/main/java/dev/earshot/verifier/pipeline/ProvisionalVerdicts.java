@@ -1,0 +1,94 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.crosscheck.CrossCheckRunner;
+import dev.earshot.verifier.crosscheck.ProvedClaims;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.runs.RunSearches;
+import dev.earshot.verifier.session.BranchNotes;
+import dev.earshot.verifier.transition.GuidedClaim;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The verdicts as the proofs and the runs give them, before the cross-checks have ended. They reach a report only through
+ * the {@link ProofGate}.
+ *
+ * @param claims with advice on those that are open
+ * @param proved what the cross-checks are to try
+ * @param excludesRuns whether the proofs say that no run breaks the claim of this name
+ * @param notes on the specification, on the branches of the code, and on what was searched
+ */
+record ProvisionalVerdicts(
+        List<ClaimReport> claims, ProvedClaims proved, Predicate<String> excludesRuns, ReportNotes notes) {
+    /** Derives the verdicts, and starts each cross-check as soon as it is known what that has to try. */
+    static <P extends RoundProcess<?, ?>> ProvisionalVerdicts of(ProofAttempt<P> attempt, CrossCheckRunner checks) {
+        DecidedSystem<P> proofs = attempt.proofs();
+        ProofContext<P> context = proofs.context();
+        Decisions decisions = proofs.decisions();
+
+        checks.startOnObligations(context);
+        ProvedClaims.all(context.system, decisions).ifPresent(all -> checks.startOnProofs(context, all));
+        WitnessSearches<P> witnesses = new WitnessSearches<>(proofs);
+        Optional<BranchNotes> branches = branchNotes(proofs);
+
+        RunSearches<P> runs = attempt.runs();
+        Map<String, Trace> executions = new LinkedHashMap<>(runs.broken());
+        executions.putAll(unenforcedAssumptions(proofs, runs));
+        executions.putAll(witnesses.reached());
+        VerdictDerivation derivation = new VerdictDerivation(
+                context, decisions, executions, witnesses.unreachedStarts(), proofs.isAllProved());
+        List<ClaimReport> claims = derivation.claims();
+
+        ProvedClaims proved = ProvedClaims.of(context.system, decisions, claims);
+        checks.startOnProofs(context, proved);
+        List<ClaimReport> advised = context.scheduler.isCancelled() ? claims : attempt.withAdvice(claims);
+        return new ProvisionalVerdicts(
+                advised.stream().map(runs::withUnscheduled).toList(),
+                proved,
+                derivation::excludesRunsAgainst,
+                ReportNotes.of(SpecificationNotes.of(
+                                context.system, decisions, runs.broken().keySet()))
+                        .and(branches.map(BranchNotes::await).orElse(ReportNotes.NONE))
+                        .and(attempt.notes()));
+    }
+
+    /** Queues the search for branches that cannot be taken. Those of a sequence are told with its parts. */
+    private static Optional<BranchNotes> branchNotes(DecidedSystem<?> proofs) {
+        ProofContext<?> context = proofs.context();
+        boolean isWanted = context.system.settled().isEmpty()
+                && proofs.isAllProved()
+                && !context.obligations.isEmpty()
+                && !context.options.quick();
+        return isWanted
+                ? Optional.of(
+                        new BranchNotes(context.session, context.options.proving(), context.results, context.scheduler))
+                : Optional.empty();
+    }
+
+    /** By assumption that the enforced condition is not proved to imply, a run that shows that it does not. */
+    private static Map<String, Trace> unenforcedAssumptions(DecidedSystem<?> proofs, RunSearches<?> runs) {
+        Set<String> unproved = proofs.decisions().failed(proofs.context().options).keySet().stream()
+                .filter(obligation -> obligation.kind() == Obligation.Kind.ENFORCED)
+                .map(ProofObligation::claim)
+                .collect(Collectors.toSet());
+        Map<String, Trace> found = new LinkedHashMap<>();
+        for (GuidedClaim assumption : proofs.context().system.assumptions()) {
+            if (unproved.contains(assumption.name())) {
+                runs.unenforced(assumption).ifPresent(run -> found.put(assumption.name(), run));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,177 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.Inferred;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.counterexample.UnreadCode;
+import dev.earshot.verifier.crosscheck.CheckResults;
+import dev.earshot.verifier.crosscheck.RequiredCheck;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.pipeline.ProofGate.FinalVerdicts;
+import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.session.Memo;
+import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Puts the report of one verification together. It changes no verdict.
+ *
+ * @param <P> the processes
+ */
+final class ReportAssembler<P extends RoundProcess<?, ?>> {
+    private final long start = System.nanoTime();
+    private final Protocol<P> protocol;
+    private final String className;
+    private final Set<String> asked;
+    private final Backend.Setup setup;
+    private final Scheduler scheduler;
+    private final boolean isPart;
+
+    /**
+     * Starts the clock of the verification.
+     *
+     * @param asked the claims that are verified, or none for all
+     * @param isPart whether the protocol is verified for a sequence, which needs no advice on running it
+     */
+    ReportAssembler(Protocol<P> protocol, Set<String> asked, Backend.Setup setup, Scheduler scheduler, boolean isPart) {
+        this.protocol = protocol;
+        this.className = protocol.type().getName();
+        this.asked = asked;
+        this.setup = setup;
+        this.scheduler = scheduler;
+        this.isPart = isPart;
+    }
+
+    /** The report on code that the reader refuses. Nothing is proved of it, but a run may refute a claim. */
+    Report ofRefusedCode(Reading reading) {
+        List<Report.Refusal> refusals = reading.refusals().stream()
+                .map(refusal -> new Report.Refusal(Internals.place(className, refusal.where()), refusal.toString()))
+                .toList();
+        UnreadCode searched = UnreadCode.search(protocol, asked, scheduler::isCancelled);
+        return new Report(
+                protocol.name(),
+                className,
+                List.of(),
+                "",
+                refusals,
+                Accounting.unread(protocol, asked, searched.runs()),
+                List.of(searched.note()),
+                Report.Validation.NONE,
+                List.of(),
+                0,
+                environment(),
+                Optional.empty(),
+                Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /**
+     * The report with these verdicts. It also tells what the proved termination claims need of a real network, and
+     * whether the lemma file was saved; both wait until the verdicts are final.
+     *
+     * @param onVerdicts the notes that came with the provisional verdicts
+     */
+    Report of(
+            ProofModel<P> model,
+            ProofAttempt<P> attempt,
+            ReportNotes onVerdicts,
+            CheckResults checks,
+            FinalVerdicts verdicts) {
+        RoundSystem system = model.system();
+        DecidedSystem<P> proofs = attempt.proofs();
+        int stopped = scheduler.stoppedByClock();
+        boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
+        ReportNotes notes = ReportNotes.of(model.composition().notes())
+                .and(model.subject().reading().notes())
+                .and(RoutineInvariants.notes(system))
+                .and(checks.notes(RequiredCheck.Target.READING))
+                .and(onVerdicts)
+                .and(checks.notes(RequiredCheck.Target.PROOFS))
+                .and(closingNotes(model, verdicts.claims(), stopped))
+                .and(attempt.lemmaFile().close(proofs, isFinal));
+        List<Liveness> liveness = isPart
+                ? List.of()
+                : new LivenessTasks(proofs.context(), model.closingRules()).of(verdicts.claims(), className);
+        return new Report(
+                protocol.name(),
+                className,
+                system.rounds().stream()
+                        .map(round -> new Report.RoundReport(round.name(), Internals.place(className, round.where())))
+                        .toList(),
+                system.print(),
+                List.of(),
+                Accounting.claims(protocol, asked, verdicts.claims(), inferred(proofs, system), liveness),
+                notes.view(),
+                checks.coverage().validation(),
+                checks.coverage().explored(),
+                stopped,
+                environment(),
+                checks.coverage().secondOpinion(),
+                Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    private List<String> closingNotes(ProofModel<P> model, List<ClaimReport> claims, int stopped) {
+        List<String> notes = new ArrayList<>(Wording.replaced(protocol));
+        if (claims.isEmpty() && asked.stream().anyMatch(Accounting::isDefinedness)) {
+            notes.add("the code has no operation that can fail, so definedness needs no proof");
+        }
+        SpecificationNotes.leftOut(model.subject().simplified(), model.system()).ifPresent(notes::add);
+        if (stopped > 0) {
+            notes.add("the clock ended " + stopped + (stopped == 1 ? " check" : " checks")
+                    + " of the solver before the effort allowed was used, as this machine is slow: what is unknown"
+                    + " here may be decided on a faster one");
+        }
+        if (!isPart) {
+            SpecificationNotes.revocable(protocol, claims).ifPresent(notes::add);
+        }
+        return notes;
+    }
+
+    private Optional<Inferred> inferred(DecidedSystem<P> proofs, RoundSystem stated) {
+        InferredLemmas lemmas = proofs.context().lemmas;
+        Optional<String> open = proofs.openGoal().map(goal -> goal.claim());
+        return lemmas.isEmpty() && open.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Inferred(
+                        lemmas.statements(), lemmas.rounds(stated), open, withoutInference(protocol, asked, setup)));
+    }
+
+    /** Static, so that a report holds on to no solver. */
+    private static Supplier<Report> withoutInference(Protocol<?> protocol, Set<String> claims, Backend.Setup setup) {
+        Verifier verifier =
+                new Verifier(setup.options(), Progress.none(), setup.reader(), setup.store()).inferring(false);
+        Memo<Set<String>, Report> once = new Memo<>(asked -> verifier.verify(protocol, asked));
+        return () -> once.of(claims);
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> environment = new LinkedHashMap<>();
+        environment.put("classes", protocol.identity());
+        environment.put("origin", protocol.origin());
+        environment.put("solver", Prover.version());
+        environment.put(
+                "seed",
+                Integer.toString(setup.options().proving().attempts().get(0).seed()));
+        environment.put("java", System.getProperty("java.version"));
+        return environment;
+    }
+}

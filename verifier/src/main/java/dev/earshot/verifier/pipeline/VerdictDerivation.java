@@ -1,0 +1,357 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Place;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.counterexample.Culprits;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.obligation.Scopes;
+import dev.earshot.verifier.proof.Decision;
+import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.scope.VerdictScope;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives the verdicts on claims from obligations and executions. The invariants are proved together, every other claim
+ * from them, and all of it under the assumptions: a claim is proved only if its own obligations and all of these are.
+ * The verdicts are provisional until they have passed the {@link ProofGate}.
+ */
+final class VerdictDerivation {
+    /** What is claimed. */
+    private enum Kind {
+        GIVEN,
+        ASSUMPTION,
+        INVARIANT,
+        LEMMA,
+        DEFINEDNESS,
+        PROPERTY,
+        STEP,
+        REACHABLE,
+        TERMINATION
+    }
+
+    private final RoundSystem system;
+    private final Scopes scopes;
+    private final String className;
+    private final Map<ProofObligation, Decision> decided;
+    private final Map<String, Trace> executions;
+    private final Set<String> unreached;
+    private final Culprits culprits;
+    private final boolean isSearchedFully;
+
+    /**
+     * @param decisions of every obligation of the system
+     * @param executions by claim: runs that break it, or that reach it
+     * @param unreached the terminations that start from states which no run was seen to reach
+     * @param isSearchedFully whether the searches for runs that reach a claim had their whole budget
+     */
+    VerdictDerivation(
+            ProofContext<?> context,
+            Decisions decisions,
+            Map<String, Trace> executions,
+            Set<String> unreached,
+            boolean isSearchedFully) {
+        this.system = context.system;
+        this.className = context.protocol.type().getName();
+        this.decided = new LinkedHashMap<>(decisions.byObligation());
+        Obligations.settled(system)
+                .forEach((obligation, part) -> this.decided.put(
+                        obligation,
+                        new Decision(
+                                new ObligationReport(
+                                        obligation.name() + ", by the proof of " + part,
+                                        Internals.place(className, obligation.where()),
+                                        Decision.proved(system),
+                                        0,
+                                        Duration.ZERO,
+                                        false),
+                                obligation.alternatives().stream().findFirst(),
+                                Optional.empty(),
+                                false,
+                                Decision.InSmallGroups.NOT_APPLICABLE)));
+        this.scopes = new Scopes(context.protocol, system, List.copyOf(this.decided.keySet()));
+        this.executions = executions;
+        this.unreached = unreached;
+        this.isSearchedFully = isSearchedFully;
+        this.culprits = context.culprits;
+    }
+
+    /** The obligations that have to be proved for a claim: its own, and those of others that it rests on. */
+    private record Support(List<ProofObligation> own, List<ProofObligation> shared) {
+        Stream<ProofObligation> all() {
+            return Stream.concat(own.stream(), shared.stream());
+        }
+    }
+
+    /**
+     * What a claim rests on. Every claim about runs needs all invariants and lemmas, that every operation is defined,
+     * and that the assumptions can be met. An assumption needs these only if it is shown from invariants.
+     */
+    private Support support(String name, Kind kind) {
+        List<ProofObligation> own = decided.keySet().stream()
+                .filter(each -> each.claim().equals(name))
+                .toList();
+        boolean standsAlone = switch (kind) {
+            case REACHABLE -> true;
+            case ASSUMPTION -> !scopes.hasInvariants(sequents(name));
+            case GIVEN, INVARIANT, LEMMA, DEFINEDNESS, PROPERTY, STEP, TERMINATION -> false;
+        };
+        return new Support(
+                own,
+                decided.keySet().stream()
+                        .filter(each -> !standsAlone)
+                        .filter(each -> each.isFoundation()
+                                || (each.kind() == Obligation.Kind.POSSIBLE
+                                        && system.assumptions().stream()
+                                                .anyMatch(it -> it.name().equals(each.claim()))))
+                        .toList());
+    }
+
+    /** Whether the proofs say that no run breaks the claim; that holds even where they may be vacuous. */
+    boolean excludesRunsAgainst(String claim) {
+        Support support = support(claim, Kind.PROPERTY);
+        return (claim.equals(Obligations.DEFINEDNESS) || !support.own().isEmpty())
+                && support.all()
+                        .allMatch(each -> each.kind() == Obligation.Kind.POSSIBLE
+                                || decision(each).isProved());
+    }
+
+    /** The claims of those obligations that are known to be false, or for which all was tried. */
+    private List<String> unproved(List<ProofObligation> obligations) {
+        return obligations.stream()
+                .filter(obligation -> isFailed(obligation) || isBroken(obligation))
+                .map(ProofObligation::claim)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether it is known to be false, or all was tried to prove it. */
+    private boolean isFailed(ProofObligation obligation) {
+        Decision decision = decision(obligation);
+        return !decision.isProved() && !decision.isPassedOver();
+    }
+
+    /** Whether a run breaks what is proved from invariants that are false, as well as what is not proved. */
+    private boolean isBroken(ProofObligation obligation) {
+        return obligation.isFoundation() && executions.containsKey(obligation.claim());
+    }
+
+    List<ClaimReport> claims() {
+        List<ClaimReport> claims = new ArrayList<>();
+        // what is given is told with each claim; here only if it is not seen to be possible
+        system.constraints().stream()
+                .filter(constraint ->
+                        !unproved(support(constraint.name(), Kind.GIVEN).own()).isEmpty())
+                .forEach(constraint -> claims.add(report(constraint, Kind.GIVEN)));
+        system.assumptions().stream()
+                .filter(assumption -> !of(assumption.name()).isEmpty())
+                .forEach(assumption -> claims.add(report(assumption, Kind.ASSUMPTION)));
+        system.presence().forEach(invariant -> claims.add(report(invariant, Kind.INVARIANT)));
+        List<ObligationReport> definedness = of(Obligations.DEFINEDNESS);
+        if (!definedness.isEmpty()) {
+            Place where = new Place(
+                    definedness.get(0).where().className(),
+                    definedness.get(0).where().file(),
+                    0);
+            claims.add(report(Obligations.DEFINEDNESS, Kind.DEFINEDNESS, where, scopes.ofRuns(List.of())));
+        }
+        system.claims().forEach(claim -> claims.add(report(claim, claim.isLemma() ? Kind.LEMMA : kind(claim.kind()))));
+        for (RoundChain chain : system.terminations()) {
+            VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
+            claims.add(report(chain.name(), Kind.TERMINATION, Internals.place(className, chain.where()), scope));
+        }
+        return claims;
+    }
+
+    private ClaimReport report(GuidedClaim claim, Kind kind) {
+        List<Sequent> own = sequents(claim.name());
+        VerdictScope scope = kind == Kind.ASSUMPTION ? scopes.ofAssumption(own) : scopes.ofRuns(own);
+        return report(claim.name(), kind, Internals.place(className, claim.where()), scope);
+    }
+
+    private static Kind kind(StatedClaim.Kind kind) {
+        return switch (kind) {
+            case INVARIANT, INVARIANT_SINCE_START -> Kind.INVARIANT;
+            case PROPERTY, PROPERTY_SINCE_START -> Kind.PROPERTY;
+            case STEP -> Kind.STEP;
+            case REACHABLE -> Kind.REACHABLE;
+            case CONSTRAINT, ASSUMPTION, CONDITION, REACHED -> throw new AssertionError(kind + " is not claimed");
+        };
+    }
+
+    /** For each obligation of the claim, the sequent that was proved, or else the first. */
+    private List<Sequent> sequents(String claim) {
+        return decided.keySet().stream()
+                .filter(obligation -> obligation.claim().equals(claim))
+                .flatMap(obligation ->
+                        decision(obligation)
+                                .shown()
+                                .or(() -> obligation.alternatives().stream().findFirst())
+                                .stream())
+                .toList();
+    }
+
+    private List<ObligationReport> of(String claim) {
+        return decided.entrySet().stream()
+                .filter(entry -> entry.getKey().claim().equals(claim))
+                .map(entry -> entry.getValue().report())
+                .toList();
+    }
+
+    private ClaimReport report(String name, Kind kind, Place where, VerdictScope scope) {
+        List<ObligationReport> obligations = of(name);
+        Verdict verdict = verdict(name, kind, new Verdict.Proved(scope.constraints()));
+        List<ObligationReport> told = verdict instanceof Verdict.Refuted
+                ? obligations.stream().map(VerdictDerivation::ofFalseClaim).toList()
+                : obligations;
+        boolean isExecuted = kind == Kind.REACHABLE || verdict instanceof Verdict.Refuted;
+        return new ClaimReport(
+                name, kind.name().toLowerCase(Locale.ROOT), where, verdict, isExecuted ? scope.ofRun() : scope, told);
+    }
+
+    /**
+     * An obligation may hold in a group where its claim is false, since it takes the invariants for true. To say so
+     * misleads.
+     */
+    private static ObligationReport ofFalseClaim(ObligationReport it) {
+        return it.verdict() instanceof Verdict.Unknown open
+                ? new ObligationReport(
+                        it.name(),
+                        it.where(),
+                        new Verdict.Unknown(open.why(), Optional.empty(), open.leaf(), open.hint()),
+                        it.effort(),
+                        it.time(),
+                        it.cached())
+                : it;
+    }
+
+    private Verdict verdict(String name, Kind kind, Verdict.Proved proved) {
+        Trace trace = executions.get(name);
+        if (kind == Kind.REACHABLE) {
+            return trace != null
+                    ? new Verdict.Witnessed(trace)
+                    : unknown("no run was found that reaches it"
+                            + (isSearchedFully
+                                    ? " within the budgets of the explorer, sampling and the solver"
+                                    : " by a short search; the full one waits until all obligations are proved"));
+        }
+        if (trace != null) {
+            return new Verdict.Refuted(trace, ObligationProver.parts(culprits, className, trace));
+        }
+        Support support = withoutEchoes(support(name, kind));
+        Optional<Verdict> failed = support.own().stream()
+                .filter(this::isFailed)
+                // the reason of an obligation without a proof comes first
+                .sorted(Comparator.comparing(this::hasProof))
+                .map(obligation -> decision(obligation).report().verdict())
+                .reduce(VerdictDerivation::worse);
+        boolean lacksOthers = failed.filter(Verdict.Unknown.class::isInstance).isPresent()
+                && support.own().stream().allMatch(this::hasProof)
+                && support.shared().stream().anyMatch(each -> isFailed(each) && !hasProof(each) && each.isFoundation());
+        if (failed.isPresent() && !lacksOthers) {
+            return failed.get();
+        }
+        if (of(name).isEmpty()) {
+            return unknown("it has no proof obligation");
+        }
+        List<String> unproved = unproved(support.shared().stream()
+                .filter(each -> !support.own().contains(each))
+                .toList());
+        if (!unproved.isEmpty()) {
+            return new Verdict.Given(unproved, unproved.stream().anyMatch(this::isBroken));
+        }
+        if (!support.all().allMatch(each -> decision(each).isProved())) {
+            throw new AssertionError("an obligation that \"" + name + "\" rests on was passed over without a reason");
+        }
+        return unreached.contains(name)
+                ? unknown("the proof may be vacuous: no run of up to seven processes was found that reaches its start: "
+                        + start(name))
+                : proved;
+    }
+
+    /** An invariant that fails initially can make proofs from it vacuous. Its failure is the cause, and stays. */
+    private Support withoutEchoes(Support support) {
+        if (support.all().noneMatch(it -> it.kind() == Obligation.Kind.INITIAL && isFailed(it) && !hasProof(it))) {
+            return support;
+        }
+        Predicate<ProofObligation> stays =
+                it -> !(hasProof(it) && decision(it).report().verdict() instanceof Verdict.Vacuous);
+        return new Support(
+                support.own().stream().filter(stays).toList(),
+                support.shared().stream().filter(stays).toList());
+    }
+
+    /** Whether it is valid, even if its premises are not known to be satisfiable. */
+    private boolean hasProof(ProofObligation obligation) {
+        return decision(obligation).shown().isPresent();
+    }
+
+    private boolean isBroken(String claim) {
+        return executions.containsKey(claim)
+                || of(claim).stream()
+                        .map(ObligationReport::verdict)
+                        .anyMatch(verdict -> verdict instanceof Verdict.Refuted || verdict instanceof Verdict.Vacuous);
+    }
+
+    private String start(String termination) {
+        return system.terminations().stream()
+                .filter(chain -> chain.name().equals(termination))
+                .flatMap(chain -> chain.start().stream())
+                .map(start -> "\"" + start.name() + "\" (" + start.where() + ")")
+                .collect(Collectors.joining());
+    }
+
+    private static Verdict unknown(String why) {
+        return new Verdict.Unknown(why, Optional.empty(), "");
+    }
+
+    /** What two failed obligations say of their claim. It is known to hold only where both are. */
+    static Verdict worse(Verdict first, Verdict second) {
+        if (first instanceof Verdict.Unknown one && second instanceof Verdict.Unknown other) {
+            return new Verdict.Unknown(
+                    one.why(),
+                    one.held().flatMap(held -> other.held().map(it -> Internals.meet(held, it))),
+                    one.leaf(),
+                    one.hint());
+        }
+        return rank(first) <= rank(second) ? first : second;
+    }
+
+    private static int rank(Verdict verdict) {
+        if (verdict instanceof Verdict.Refuted) {
+            return 0;
+        }
+        if (verdict instanceof Verdict.Vacuous) {
+            return 1;
+        }
+        return verdict instanceof Verdict.NotInductive ? 2 : 3;
+    }
+
+    private Decision decision(ProofObligation obligation) {
+        return Objects.requireNonNull(decided.get(obligation));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.runs.RunSearches;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.store.StoredRun;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Searches the runs that show a state to be reachable: for {@code reachable} claims, and for the start of each proved
+ * termination claim, which would be vacuous otherwise. While an obligation is open, the searches are short.
+ *
+ * @param <P> the processes
+ */
+final class WitnessSearches<P extends RoundProcess<?, ?>> {
+    private final ProofContext<P> context;
+    private final boolean isThorough;
+    private final Map<String, Future<Optional<Trace>>> reaching = new LinkedHashMap<>();
+    private final Map<String, Future<Optional<Trace>>> starting = new LinkedHashMap<>();
+
+    /** Queues the searches. */
+    WitnessSearches(DecidedSystem<P> proofs) {
+        this.context = proofs.context();
+        this.isThorough = proofs.isAllProved();
+        for (GuidedClaim claim : context.system.claims()) {
+            if (claim.kind() == StatedClaim.Kind.REACHABLE) {
+                reaching.put(claim.name(), search(claim.name(), runs -> runs.reaching(claim, isThorough)));
+            }
+        }
+        for (RoundChain chain : context.system.terminations()) {
+            boolean isProved = proofs.decisions()
+                    .areProved(each -> each.isFoundation() || each.claim().equals(chain.name()));
+            if (chain.start().isPresent() && isProved) {
+                starting.put(chain.name(), search(chain.name(), runs -> runs.starting(chain)));
+            }
+        }
+    }
+
+    /** The search is given no other claim, so no other is in its key. */
+    private Future<Optional<Trace>> search(String claim, Function<RunSearches<P>, Optional<Trace>> search) {
+        return context.scheduler.later(
+                "runs: " + claim,
+                () -> StoredRun.of(
+                        context.results.of(
+                                StoredRun.class, () -> List.of(context.ofRuns(context.system, claim), isThorough)),
+                        context.instances.loader()::load,
+                        () -> search.apply(context.searches(
+                                ProofContext.only(context.system, claim), () -> false, (name, run) -> {}))));
+    }
+
+    /** By {@code reachable} claim, a run that reaches it. Waits for these searches. */
+    Map<String, Trace> reached() {
+        Map<String, Trace> runs = new LinkedHashMap<>();
+        reaching.forEach((claim, run) -> Workers.result(run).ifPresent(trace -> runs.put(claim, trace)));
+        return runs;
+    }
+
+    /** The proved termination claims whose start no run was seen to reach. Waits for these searches. */
+    Set<String> unreachedStarts() {
+        return starting.entrySet().stream()
+                .filter(each -> Workers.result(each.getValue()).isEmpty())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+}

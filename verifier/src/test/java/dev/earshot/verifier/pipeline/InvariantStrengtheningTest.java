@@ -1,0 +1,130 @@
+package dev.earshot.verifier.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.store.ProtocolCode;
+import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.StoredTerm;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The search is not trusted: lemmas that a faulty one might give prove nothing. */
+class InvariantStrengtheningTest {
+    private static final Protocol<Fuse> FUSE = Protocol.of(Fuse::new);
+    private static final RoundSystem SYSTEM =
+            Reader.create().read(FUSE).system().orElseThrow().model();
+    private static final Term CALM = formula(g -> g.none(p -> p.armed || p.fired));
+
+    private static Term formula(StateClaim<Fuse> claim) {
+        return Reader.create()
+                .read(Protocol.of(Fuse::new, spec -> spec.invariant("any", claim)))
+                .system()
+                .orElseThrow()
+                .model()
+                .claims()
+                .get(0)
+                .at()
+                .get(0)
+                .formula();
+    }
+
+    private static DecidedSystem<Fuse> with(String name, Term formula) {
+        InferredLemmas lemmas = new InferredLemmas(
+                List.of(new InferredLemmas.Invariant(name, false, Map.of(0, StoredTerm.of(formula)))),
+                List.of(),
+                List.of());
+        return proved(FUSE, lemmas);
+    }
+
+    private static DecidedSystem<Fuse> proved(Protocol<Fuse> protocol, InferredLemmas lemmas) {
+        Backend.Setup setup = new Backend.Setup(
+                ToyBudget.options(),
+                Progress.none(),
+                Reader.create(),
+                ProofStore.none(),
+                Optional.empty(),
+                Backend.Inference.PROVE,
+                Optional.empty());
+        RoundSystem system =
+                Reader.create().read(protocol).system().orElseThrow().model();
+        try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
+            ProofContext<Fuse> stated = new ProofContext<>(
+                    protocol,
+                    system,
+                    system,
+                    new ProtocolCode(protocol),
+                    new Results(setup.store(), () -> false),
+                    scheduler,
+                    setup);
+            return new InvariantStrengthening<>(
+                            stated, stated.proofs(stated.prover).decide(Set.of()))
+                    .proved(lemmas, Optional.empty(), List.of());
+        }
+    }
+
+    private static void assertRejected(DecidedSystem<Fuse> result, String why) {
+        assertThat(result.isAllProved()).isFalse();
+        assertThat(result.context().lemmas).isEqualTo(InferredLemmas.NONE);
+        assertThat(result.notes()).singleElement().asString().startsWith("what was inferred is not used: " + why);
+    }
+
+    @Test
+    void an_inductive_lemma_gives_the_proof() {
+        assertThat(with("planted", CALM).isAllProved()).isTrue();
+    }
+
+    @Test
+    void a_lemma_that_a_run_breaks_is_rejected_without_the_prover() {
+        assertRejected(
+                with("planted", Terms.and(CALM, formula(g -> g.forAll(p -> p.age < 2)))), "a run breaks \"planted\"");
+    }
+
+    @Test
+    void a_lemma_that_only_long_runs_break_or_that_is_not_inductive_is_rejected() {
+        assertRejected(with("planted", Terms.and(CALM, formula(g -> g.forAll(p -> p.age < 900)))), "with it, ");
+        assertRejected(with("planted", formula(g -> g.none(p -> p.fired))), "with it, ");
+    }
+
+    @Test
+    void a_lemma_with_the_name_of_a_claim_or_about_the_next_state_is_rejected() {
+        assertRejected(with("never fired", CALM), "\"never fired\" is no new claim about a state");
+        assertRejected(with("planted", SYSTEM.after(0, CALM)), "\"planted\" is no new claim about a state");
+    }
+
+    private static DecidedSystem<Fuse> between(StateClaim<Fuse> stated, Term inferred) {
+        Protocol<Fuse> ending = Protocol.of(
+                Fuse::new,
+                spec -> spec.termination("ends").then("first", stated).then("quiet", g -> g.none(p -> p.fired)));
+        return proved(
+                ending,
+                new InferredLemmas(
+                        List.of(),
+                        List.of(new InferredLemmas.Step(0, 0, Map.of(0, StoredTerm.of(inferred)))),
+                        List.of()));
+    }
+
+    @Test
+    void a_step_of_a_termination_is_proved_too_and_replaces_nothing_that_is_stated() {
+        Term disarmed = formula(g -> g.none(p -> p.armed));
+
+        assertThat(between(g -> true, disarmed).isAllProved()).isTrue();
+        assertRejected(between(g -> true, CALM), "with it, ");
+        assertRejected(between(g -> g.forAll(p -> p.age == 1), disarmed), "with it, ");
+    }
+}
