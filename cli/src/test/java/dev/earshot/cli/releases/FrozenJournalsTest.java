@@ -44,7 +44,7 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
     void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(Release release)
             throws IOException {
         for (FrozenGroup group : FrozenGroup.values()) {
@@ -75,7 +75,7 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
     void without_the_coordinator_the_others_decide_what_they_had_voted_for(Release release) throws Exception {
         Path journals = start(FrozenGroup.VOTES, release, 1, 2);
 
@@ -96,7 +96,7 @@ class FrozenJournalsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
     void parameters_waiting_rounds_and_records_resume(Release release) throws Exception {
         start(FrozenGroup.PARAMETERS, release, 0, 1, 2);
         assertThat(List.of(decide(0, 1, 9), decide(0, 2, 9), decide(0, 3, 9))).containsOnly(10);
@@ -117,7 +117,7 @@ class FrozenJournalsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
     void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(Release release) throws Exception {
         start(FrozenGroup.REBORN, release, 1, 2);
         assertThat(members.get(2).status().toCompletableFuture().get().floor()).isEqualTo(2);

@@ -19,7 +19,6 @@ import dev.earshot.runtime.akka.cluster.Loopback;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -29,12 +28,13 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The folders are opened by local groups, which never dial the addresses that the folders hold. */
 class FrozenLogsTest {
@@ -67,22 +67,14 @@ class FrozenLogsTest {
         return folder.resolve(group);
     }
 
-    @SuppressWarnings("unchecked")
-    private static List<String> lines(Path classes, String program, Path given) throws Exception {
-        try (URLClassLoader loader = Release.loader(classes)) {
-            Object made =
-                    loader.loadClass("library." + program).getConstructor().newInstance();
-            return ((Function<Path, List<String>>) made).apply(given);
-        }
-    }
-
     private static List<String> released(String program) throws IOException {
-        return Files.readAllLines(Release.THIRD.file("sources/library/" + program + ".txt"));
+        return Release.THIRD.returned(program);
     }
 
     @Test
     void class_files_on_a_local_group_return_what_they_did() throws Exception {
-        assertThat(lines(Release.THIRD.file("classes.jar"), "LocalLog", folder)).isEqualTo(released("LocalLog"));
+        assertThat(Release.run(Release.THIRD.file("classes.jar"), "LocalLog", folder))
+                .isEqualTo(released("LocalLog"));
     }
 
     @Tag("slow")
@@ -92,7 +84,7 @@ class FrozenLogsTest {
                 .map(line -> line.replace("defgh", "defghdefgh"))
                 .toList();
 
-        assertThat(lines(Release.THIRD.compiled(), "LocalLog", unpack(Release.THIRD, "thirds")))
+        assertThat(Release.run(Release.THIRD.compiled(), "LocalLog", unpack(Release.THIRD, "thirds")))
                 .isEqualTo(twice)
                 .isNotEqualTo(released("LocalLog"));
     }
@@ -100,14 +92,23 @@ class FrozenLogsTest {
     @Tag("slow")
     @Test
     void class_files_on_a_host_and_its_clients_return_what_they_did() throws Exception {
-        assertThat(lines(Release.THIRD.file("classes.jar"), "DeployedLog", Loopback.write(folder, 1, "")))
+        assertThat(Release.run(Release.THIRD.file("classes.jar"), "DeployedLog", Loopback.write(folder, 1, "")))
                 .isEqualTo(released("DeployedLog"));
     }
 
     @Test
     void folders_of_a_crash_under_load_have_each_acknowledged_command_once_and_in_order() throws Exception {
-        assertThat(lines(Release.FOURTH.file("classes.jar"), "Load", unpack(Release.FOURTH, "load")))
-                .isEqualTo(Files.readAllLines(Release.FOURTH.file("sources/library/Load.txt")));
+        assertThat(Release.run(Release.FOURTH.file("classes.jar"), "Load", unpack(Release.FOURTH, "load")))
+                .isEqualTo(Release.FOURTH.returned("Load"));
+    }
+
+    /** The default protocol wrote store format 1, and the one with mutable fields format 2. */
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "aliased"})
+    void folders_with_sessions_and_changes_of_members_have_their_commands_and_roles(String group) throws Exception {
+        assertThat(Release.run(Release.SEVENTH.file("classes.jar"), "Membership", unpack(Release.SEVENTH, group)))
+                .isEqualTo(Release.SEVENTH.returned("Membership"));
     }
 
     /** p0 was removed, p1 was stopped before the last two writes, and the others were killed. */

@@ -2,7 +2,6 @@ package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent;
@@ -10,18 +9,12 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Splitting;
-import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +83,7 @@ class FrozenProgramsTest {
         for (Path classes : List.of(Release.SIXTH.file("classes.jar"), Release.SIXTH.compiled())) {
             Path journals = Release.SIXTH.unpack("journals.zip", "actors", Files.createTempDirectory(folder, "run"));
 
-            assertReturnsWhatItDidIn(journals, classes, "Actors");
+            assertThat(Release.run(classes, "Actors", journals)).isEqualTo(Release.SIXTH.returned("Actors"));
         }
     }
 
@@ -98,35 +91,40 @@ class FrozenProgramsTest {
     @Test
     void a_program_that_backs_up_restores_and_recovers_a_log_returns_what_it_did() throws Exception {
         for (Path classes : List.of(Release.SIXTH.file("classes.jar"), Release.SIXTH.compiled())) {
-            assertReturnsWhatItDidIn(Files.createTempDirectory(folder, "run"), classes, "Operator");
+            assertThat(Release.run(classes, "Operator", Files.createTempDirectory(folder, "run")))
+                    .isEqualTo(Release.SIXTH.returned("Operator"));
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"project-pom.xml", "project-akka-pom.xml"})
-    void the_upgrade_of_a_generated_project_changes_only_the_version_in_its_pom(String name) throws IOException {
-        String released = Files.readString(Release.SIXTH.file(name));
-        Path pom = Files.writeString(folder.resolve("pom.xml"), released);
-
-        System.setProperty("earshot.repository", FixtureRepository.shared().toString());
-        try {
-            Answered ran = Answered.in(folder, "new", "--upgrade", ".");
-
-            assertThat(ran.exit()).as(ran.err()).isZero();
-        } finally {
-            System.clearProperty("earshot.repository");
-        }
-        assertThat(pom).hasContent(released.replace(">0.5.0<", ">" + FixtureRepository.version() + "<"));
+    @Tag("medium")
+    @Test
+    void a_program_on_the_elastic_and_the_default_timeouts_returns_what_it_did() throws Exception {
+        assertBothReturnWhatTheyDid(Release.SEVENTH, "Stretching");
     }
 
-    @SuppressWarnings("unchecked")
-    private static void assertReturnsWhatItDidIn(Path given, Path classes, String name) throws Exception {
-        try (URLClassLoader loader = Release.loader(classes)) {
-            Function<Path, List<String>> program = (Function<Path, List<String>>)
-                    loader.loadClass("library." + name).getConstructor().newInstance();
+    @Tag("medium")
+    @Test
+    void actors_that_share_proposals_stream_what_they_missed_or_name_the_gap() throws Exception {
+        for (Path classes : List.of(Release.SEVENTH.file("classes.jar"), Release.SEVENTH.compiled())) {
+            Path journals = Release.SEVENTH.unpack("journals.zip", "shared", Files.createTempDirectory(folder, "run"));
 
-            assertThat(program.apply(given))
-                    .isEqualTo(Files.readAllLines(Release.SIXTH.file("sources/library/" + name + ".txt")));
+            assertThat(Release.run(classes, "Streaming", journals)).isEqualTo(Release.SEVENTH.returned("Streaming"));
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void a_program_that_tests_all_algorithms_beside_it_returns_what_it_did() throws Exception {
+        assertBothReturnWhatTheyDid(Release.SEVENTH, "Proving");
+    }
+
+    @Tag("slow")
+    @Test
+    void a_program_that_reads_and_saves_lemmas_returns_what_it_did() throws Exception {
+        for (Path classes : List.of(Release.SEVENTH.file("classes.jar"), Release.SEVENTH.compiled())) {
+            Path lemmas = Release.SEVENTH.copy("lemmas", Files.createTempDirectory(folder, "run"));
+
+            assertThat(Release.run(classes, "Keeping", lemmas)).isEqualTo(Release.SEVENTH.returned("Keeping"));
         }
     }
 
@@ -137,8 +135,7 @@ class FrozenProgramsTest {
                 Callable<?> program = (Callable<?>)
                         loader.loadClass("library." + name).getConstructor().newInstance();
 
-                assertThat(program.call())
-                        .isEqualTo(Files.readAllLines(release.file("sources/library/" + name + ".txt")));
+                assertThat(program.call()).isEqualTo(release.returned(name));
             }
         }
     }
@@ -269,26 +266,5 @@ class FrozenProgramsTest {
         Answered ran = Answered.in(folder, "verify", protocol, "--classpath", Release.FIRST.compiled());
 
         assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
-    }
-
-    @Tag("heavy")
-    @Test
-    void the_test_of_a_generated_project_passes() throws Throwable {
-        try (URLClassLoader loader = Release.loader(Release.SECOND.compiled())) {
-            Class<?> type = loader.loadClass("org.example.TwoThirdsVoteTest");
-            Constructor<?> constructor = type.getDeclaredConstructor();
-            Method factory = type.getDeclaredMethod("every_claim_is_proved");
-            constructor.setAccessible(true);
-            factory.setAccessible(true);
-
-            List<DynamicTest> tests = ((Stream<?>) factory.invoke(constructor.newInstance()))
-                    .map(DynamicTest.class::cast)
-                    .toList();
-
-            assertThat(tests).anyMatch(test -> test.getDisplayName().contains("agreement"));
-            for (DynamicTest test : tests) {
-                test.getExecutable().execute();
-            }
-        }
     }
 }

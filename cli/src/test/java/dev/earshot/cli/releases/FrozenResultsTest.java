@@ -28,11 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class FrozenResultsTest {
@@ -40,7 +42,7 @@ class FrozenResultsTest {
 
     /** The schemas of 0.3.0 and 0.4.0 allow what those of 0.2.0 do. */
     private static final Set<Release> WITH_SCHEMAS =
-            EnumSet.of(Release.FIRST, Release.SECOND, Release.THIRD, Release.SIXTH);
+            EnumSet.of(Release.FIRST, Release.SECOND, Release.THIRD, Release.SIXTH, Release.SEVENTH);
 
     @TempDir
     Path folder;
@@ -259,12 +261,62 @@ class FrozenResultsTest {
         assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
     }
 
+    @Tag("slow")
     @Test
-    void a_summary_with_histograms_fits_the_schema() throws IOException {
+    void the_report_with_progress_and_a_warning_has_all_the_fields_that_it_had() throws IOException {
+        JsonNode stored =
+                JSON.readTree(Release.SEVENTH.file("report-progress.json").toFile());
+
+        Answered ran = Answered.in(
+                folder,
+                "verify",
+                "library.Eager",
+                "--cases=10",
+                "--format=json",
+                "--classpath",
+                Release.SEVENTH.file("classes.jar"));
+
+        assertThat(ran.exit()).isZero();
+        assertThat(fields(JSON.readTree(ran.out())))
+                .contains(".reports[].progress[].crashes STRING", ".reports[].warnings[].round STRING")
+                .containsAll(fields(stored));
+        assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void a_lemma_file_is_read_whole_and_proves_its_algorithm_without_inference() throws Exception {
+        AtomicBoolean inferred = new AtomicBoolean();
+        Progress progress = new Progress() {
+            @Override
+            public void at(int done, int total, String task) {}
+
+            @Override
+            public void inferring() {
+                inferred.set(true);
+            }
+        };
+
+        Report report;
+        try (URLClassLoader loader = Release.loader(Release.SEVENTH.file("classes.jar"))) {
+            report = new Verifier(Options.usual().validating(10), progress, Reader.create())
+                    .withLemmas(Release.SEVENTH.file("lemmas"), false)
+                    .verify(Protocol.of(loader.loadClass("tutorial.LeaderVote"), Map.of()));
+        }
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.inferred()).as("the lemmas of the file").hasSize(10);
+        assertThat(report.notes()).noneMatch(note -> note.contains("lemma file"));
+        assertThat(inferred).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SIXTH, lossy", "SEVENTH, overload"})
+    void a_stored_summary_fits_the_schema(Release release, String study) throws IOException {
         JsonNode schema =
                 JSON.readTree(Path.of("../docs/formats/experiment.schema.json").toFile());
         JsonNode stored = JSON.readTree(
-                Release.SIXTH.file("studies/lossy/begun/summary.json").toFile());
+                release.file("studies/" + study + "/begun/summary.json").toFile());
 
         assertThat(problems(schema, stored)).isEmpty();
     }

@@ -6,33 +6,36 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A study that 0.5.0 began keeps the round rules that it was made with, whatever the defaults are now. Its file names
- * no rule that it does not need, and the expected runs are those that 0.5.0 added.
+ * A study that a release began keeps the round rules that it was made with, whatever the defaults are now. Its file names
+ * no rule that it does not need, and the expected runs are those that the release added.
  */
 class FrozenStudiesTest {
     @TempDir
     Path folder;
 
-    private static Path frozen(String study, String path) {
-        return Release.SIXTH.file("studies/" + study + "/" + path);
+    private static Path frozen(Release release, String study, String path) {
+        return release.file("studies/" + study + "/" + path);
     }
 
-    private Answered extend(String study) {
+    private Answered extend(Release release, String study) {
         return Answered.in(
                 folder,
                 "experiment",
-                frozen(study, "experiment.yaml"),
+                frozen(release, study, "experiment.yaml"),
                 "--set=repetitions=4",
                 "--out=begun",
                 "--classpath",
-                Release.SIXTH.file("classes.jar"));
+                release.file("classes.jar"));
     }
 
     /** A later release may add columns at the end. */
@@ -46,47 +49,80 @@ class FrozenStudiesTest {
         }
     }
 
-    /** In the study split, OneThirdRule decides nothing, which is exit code 2. */
+    /** The release, the study and its exit code. Under the rules of 0.5.0, the study split decides nothing. */
+    static Stream<Arguments> studies() {
+        return Stream.of(
+                        Stream.of(Arguments.of(Release.SIXTH, "split", 2)),
+                        Stream.of("lossy", "adaptive", "synchronous", "models")
+                                .map(study -> Arguments.of(Release.SIXTH, study, 0)),
+                        Stream.of(
+                                        "split",
+                                        "lossy",
+                                        "adaptive",
+                                        "synchronous",
+                                        "waiting",
+                                        "overload",
+                                        "liars",
+                                        "own",
+                                        "catalogue")
+                                .map(study -> Arguments.of(Release.SEVENTH, study, 0)))
+                .flatMap(studies -> studies);
+    }
+
     @ParameterizedTest
-    @CsvSource({"split, 2", "lossy, 0", "adaptive, 0", "synchronous, 0", "models, 0"})
-    void a_folder_is_extended_by_the_runs_that_its_release_gave(String study, int exit) throws IOException {
-        Release.SIXTH.copy("studies/" + study + "/begun", folder);
-
-        Answered extended = extend(study);
-
-        assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
-        assertHasRuns(frozen(study, "extended.csv"));
+    @CsvSource({"SIXTH, 2", "SEVENTH, 0"})
+    void a_study_on_uneven_delays_keeps_the_rules_of_its_release(Release release, int exit) throws IOException {
+        assertFolderIsExtended(release, "split", exit);
     }
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"split, 2", "lossy, 0", "adaptive, 0", "synchronous, 0", "models, 0"})
-    void shards_merge_to_a_folder_that_is_extended_likewise(String study, int exit) throws IOException {
+    @MethodSource("studies")
+    void a_folder_is_extended_by_the_runs_that_its_release_gave(Release release, String study, int exit)
+            throws IOException {
+        assertFolderIsExtended(release, study, exit);
+    }
+
+    private void assertFolderIsExtended(Release release, String study, int exit) throws IOException {
+        release.copy("studies/" + study + "/begun", folder);
+
+        Answered extended = extend(release, study);
+
+        assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
+        assertHasRuns(frozen(release, study, "extended.csv"));
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @MethodSource("studies")
+    void shards_merge_to_a_folder_that_is_extended_likewise(Release release, String study, int exit)
+            throws IOException {
         Answered merged = Answered.in(
                 folder,
                 "merge",
-                frozen(study, "shards"),
+                frozen(release, study, "shards"),
                 "--out=begun",
                 "--classpath",
-                Release.SIXTH.file("classes.jar"));
+                release.file("classes.jar"));
 
         assertThat(merged.exit()).as(merged.out() + merged.err()).isEqualTo(exit);
-        assertHasRuns(frozen(study, "begun/runs.csv"));
+        assertHasRuns(frozen(release, study, "begun/runs.csv"));
 
-        Answered extended = extend(study);
+        Answered extended = extend(release, study);
 
         assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
-        assertHasRuns(frozen(study, "extended.csv"));
+        assertHasRuns(frozen(release, study, "extended.csv"));
     }
 
     @Tag("medium")
-    @Test
-    void a_study_that_was_killed_ends_with_the_runs_that_its_release_gave() throws IOException {
-        Release.SIXTH.copy("studies/interrupted/begun", folder);
+    @ParameterizedTest
+    @EnumSource(from = "SIXTH")
+    void a_study_that_was_killed_ends_with_the_runs_that_its_release_gave(Release release) throws IOException {
+        release.copy("studies/interrupted/begun", folder);
 
-        Answered resumed = extend("interrupted");
+        Answered resumed = extend(release, "interrupted");
 
         assertThat(resumed.exit()).as(resumed.out() + resumed.err()).isZero();
-        assertHasRuns(frozen("interrupted", "extended.csv"));
+        assertHasRuns(frozen(release, "interrupted", "extended.csv"));
     }
 }

@@ -56,7 +56,10 @@ class FrozenTracesTest {
         "FOURTH, verify-Levels-never-fired, 2",
         "FIFTH, verify-Shares-every-operation-is-defined, 1",
         "SIXTH, simulate-Gossip, 0",
-        "SIXTH, simulate-Auction, 0"
+        "SIXTH, simulate-Auction, 0",
+        "SEVENTH, simulate-Tally, 0",
+        "SEVENTH, simulate-Auction, 0",
+        "SEVENTH, simulate-OneStepPaxos, 0"
     })
     void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
         Answered ran = Answered.in(

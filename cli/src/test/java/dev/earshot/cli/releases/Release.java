@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -25,7 +26,8 @@ enum Release {
     THIRD("0.2.0"),
     FOURTH("0.3.0"),
     FIFTH("0.4.0"),
-    SIXTH("0.5.0");
+    SIXTH("0.5.0"),
+    SEVENTH("0.6.0");
 
     private static final Map<Release, Path> COMPILED = new ConcurrentHashMap<>();
 
@@ -68,25 +70,45 @@ enum Release {
     /** The folder of all its sources, compiled against the current code; once for all tests. */
     synchronized Path compiled() throws IOException {
         if (!COMPILED.containsKey(this)) {
-            Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "release-");
-            List<String> arguments = new ArrayList<>(List.of(
-                    "-g",
-                    "-proc:none",
-                    "-encoding",
-                    "UTF-8",
-                    "-d",
-                    classes.toString(),
-                    "-cp",
-                    System.getProperty("java.class.path")));
-            try (Stream<Path> files = Files.walk(file("sources"))) {
-                files.map(Path::toString).filter(it -> it.endsWith(".java")).forEach(arguments::add);
-            }
-            ByteArrayOutputStream said = new ByteArrayOutputStream();
-            int exit = ToolProvider.getSystemJavaCompiler().run(null, said, said, arguments.toArray(String[]::new));
-            assertThat(exit).as(said.toString(StandardCharsets.UTF_8)).isZero();
-            COMPILED.put(this, classes);
+            COMPILED.put(this, compile("sources"));
         }
         return COMPILED.get(this);
+    }
+
+    /** Compiles the sources in one of its folders against the current code, and returns the folder of the classes. */
+    Path compile(String sources) throws IOException {
+        Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "release-");
+        List<String> arguments = new ArrayList<>(List.of(
+                "-g",
+                "-proc:none",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                classes.toString(),
+                "-cp",
+                System.getProperty("java.class.path")));
+        try (Stream<Path> files = Files.walk(file(sources))) {
+            files.map(Path::toString).filter(it -> it.endsWith(".java")).forEach(arguments::add);
+        }
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        int exit = ToolProvider.getSystemJavaCompiler().run(null, said, said, arguments.toArray(String[]::new));
+        assertThat(exit).as(said.toString(StandardCharsets.UTF_8)).isZero();
+        return classes;
+    }
+
+    /** What a program in {@code sources/library} returned with this release. */
+    List<String> returned(String program) throws IOException {
+        return Files.readAllLines(file("sources/library/" + program + ".txt"));
+    }
+
+    /** Runs a program in {@code sources/library} that takes a path, from these class files. */
+    @SuppressWarnings("unchecked")
+    static List<String> run(Path classes, String program, Path given) throws Exception {
+        try (URLClassLoader loader = loader(classes)) {
+            Object made =
+                    loader.loadClass("library." + program).getConstructor().newInstance();
+            return ((Function<Path, List<String>>) made).apply(given);
+        }
     }
 
     static URLClassLoader loader(Path place) throws IOException {

@@ -1,0 +1,120 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.project.FixtureRepository;
+import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Projects that {@code earshot new} made with a release are upgraded, compile, and pass their own tests. */
+class FrozenProjectsTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "SIXTH, 0.5.0, project-pom.xml",
+        "SIXTH, 0.5.0, project-akka-pom.xml",
+        "SEVENTH, 0.6.0, project-pom.xml",
+        "SEVENTH, 0.6.0, project-akka-pom.xml"
+    })
+    void the_upgrade_of_a_generated_project_changes_only_the_version_in_its_pom(
+            Release release, String version, String name) throws IOException {
+        String released = Files.readString(release.file(name));
+        Path pom = Files.writeString(folder.resolve("pom.xml"), released);
+
+        System.setProperty("earshot.repository", FixtureRepository.shared().toString());
+        try {
+            Answered ran = Answered.in(folder, "new", "--upgrade", ".");
+
+            assertThat(ran.exit()).as(ran.err()).isZero();
+        } finally {
+            System.clearProperty("earshot.repository");
+        }
+        assertThat(pom).hasContent(released.replace(">" + version + "<", ">" + FixtureRepository.version() + "<"));
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({
+        "SECOND, sources, TwoThirdsVoteTest",
+        "SEVENTH, projects/voting, TwoThirdsVoteTest",
+        "SEVENTH, projects/seats, MyLastVotingTest"
+    })
+    void the_test_of_a_generated_project_passes(Release release, String sources, String name) throws Throwable {
+        try (URLClassLoader loader = Release.loader(release.compile(sources))) {
+            Class<?> type = loader.loadClass("org.example." + name);
+            Method factory = type.getDeclaredMethod("every_claim_is_proved");
+            factory.setAccessible(true);
+
+            List<DynamicTest> tests = ((Stream<?>) factory.invoke(instanceOf(type)))
+                    .map(DynamicTest.class::cast)
+                    .toList();
+
+            assertThat(tests).anyMatch(test -> test.getDisplayName().contains("agreement"));
+            for (DynamicTest test : tests) {
+                test.getExecutable().execute();
+            }
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void the_generated_akka_application_passes_its_tests() throws Exception {
+        Path classes = Release.SEVENTH.compile("projects/seats");
+        Release.SEVENTH.copy("projects/seats/application.conf", classes);
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = Release.loader(classes)) {
+            // Config finds application.conf through this loader
+            Thread.currentThread().setContextClassLoader(loader);
+            Object test = instanceOf(loader.loadClass("org.example.SeatsTest"));
+            Field journals = test.getClass().getDeclaredField("journals");
+            journals.setAccessible(true);
+            journals.set(null, folder);
+
+            invokeAll(test, BeforeAll.class);
+            try {
+                assertThat(invokeAll(test, Test.class)).isEqualTo(3);
+            } finally {
+                invokeAll(test, AfterAll.class);
+            }
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
+    private static Object instanceOf(Class<?> type) throws ReflectiveOperationException {
+        Constructor<?> constructor = type.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        return constructor.newInstance();
+    }
+
+    /** Calls the methods with this annotation, and returns their number. */
+    private static int invokeAll(Object test, Class<? extends Annotation> annotation)
+            throws ReflectiveOperationException {
+        List<Method> methods = Stream.of(test.getClass().getDeclaredMethods())
+                .filter(method -> method.isAnnotationPresent(annotation))
+                .toList();
+        for (Method method : methods) {
+            method.setAccessible(true);
+            method.invoke(test);
+        }
+        return methods.size();
+    }
+}

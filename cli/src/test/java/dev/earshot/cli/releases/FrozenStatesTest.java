@@ -1,0 +1,92 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Stamp;
+import dev.earshot.runtime.wire.Trailer;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.lockstep.Protocol;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Journals and frames of an algorithm with mutable fields and of two sequences, as WriteStates.java left them. Much of
+ * their states is Earshot's own, so these tests fail if the name of an internal class is stored.
+ */
+class FrozenStatesTest {
+    private static final Path CLASSES = Release.SEVENTH.file("classes.jar");
+
+    @TempDir
+    Path folder;
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"mutable", "sequence", "onestep"})
+    void instances_that_were_cut_off_in_each_round_resume_to_the_results_that_their_release_gave(String group)
+            throws Exception {
+        Path journals = Release.SEVENTH.unpack("journals.zip", group, folder);
+
+        assertThat(Release.run(CLASSES, "Resuming", journals))
+                .isEqualTo(Release.SEVENTH.returned("Resuming").stream()
+                        .filter(line -> line.startsWith(group))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mutable", "sequence", "onestep"})
+    void frames_are_written_to_the_same_bytes_and_their_hellos_have_the_identity_of_today(String group)
+            throws Exception {
+        Path frames = Release.SEVENTH.unpack("journals.zip", group, folder).resolve("frames.hex");
+        List<Frame.Part> parts = new ArrayList<>();
+        try (URLClassLoader loader = Release.loader(CLASSES)) {
+            Protocol<?> protocol = (Protocol<?>) loader.loadClass("library.Resuming")
+                    .getMethod("protocol", String.class)
+                    .invoke(null, group);
+            Wire wire = new Wire(group, 3, 1, protocol, Integer.class, false);
+            for (String hex : Files.readAllLines(frames)) {
+                Frame frame = wire.read(HexFormat.of().parseHex(hex), (from, token) -> true);
+
+                assertThat(HexFormat.of().formatHex(bytes(wire, frame))).isEqualTo(hex);
+                parts.addAll(frame.parts());
+            }
+
+            assertThat(parts).hasAtLeastOneElementOfType(Frame.Messages.class);
+            assertThat(parts)
+                    .filteredOn(Trailer.class::isInstance)
+                    .map(part -> withoutClassFiles(((Trailer) part).identity()))
+                    .containsOnly(withoutClassFiles(wire.own()));
+        }
+    }
+
+    private static byte[] bytes(Wire wire, Frame frame) {
+        ByteWriter out = new ByteWriter();
+        if (frame.parts().get(0) instanceof Stamp stamp) {
+            Wire.writeHeader(frame.from(), frame.token(), stamp, out);
+        } else {
+            Wire.writeHeader(frame.from(), frame.token(), out);
+        }
+        frame.parts().stream().filter(part -> !(part instanceof Stamp)).forEach(part -> wire.write(part, out));
+        return out.take();
+    }
+
+    /** Another compiler makes other class files of the catalogue, and members only note that. */
+    private static Map<String, String> withoutClassFiles(Identity identity) {
+        Map<String, String> entries = new HashMap<>(identity.entries());
+        entries.keySet().removeAll(Set.of("classes", "text"));
+        return entries;
+    }
+}

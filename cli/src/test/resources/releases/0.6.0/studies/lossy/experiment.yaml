@@ -1,0 +1,4 @@
+experiment: lossy
+protocol: LastVoting
+loss: 0.2
+instances: 5
