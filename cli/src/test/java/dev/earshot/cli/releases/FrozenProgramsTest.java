@@ -27,6 +27,7 @@ class FrozenProgramsTest {
     @TempDir
     Path folder;
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(to = "THIRD")
     void a_program_on_the_library_compiles_and_returns_what_it_did(Release release) throws Exception {
@@ -149,6 +150,7 @@ class FrozenProgramsTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(to = "THIRD")
     void a_compiled_timeout_policy_runs_in_an_experiment(Release release) {
@@ -165,6 +167,7 @@ class FrozenProgramsTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void an_invariant_after_a_round_keeps_its_round_and_the_line_of_its_author() throws Exception {
         List<String> source = Files.readAllLines(Release.FIRST.file("sources/copied/BenOr.java"));
@@ -197,6 +200,7 @@ class FrozenProgramsTest {
         assertThat(ran.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
         try (URLClassLoader loader = Release.loader(Release.FIRST.compiled())) {
@@ -220,6 +224,7 @@ class FrozenProgramsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void the_altered_vote_on_integers_is_refuted_where_it_was_and_otherwise_not_refuted() throws Exception {
         Answered broken = alteredVote(4, 1, 0);

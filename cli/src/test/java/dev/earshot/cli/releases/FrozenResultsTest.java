@@ -58,6 +58,7 @@ class FrozenResultsTest {
                 out);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(to = "THIRD")
     void an_experiment_folder_compares_with_itself_and_with_a_new_one(Release release) {
@@ -111,6 +112,7 @@ class FrozenResultsTest {
         assertThat(List.of(missing.exit(), twice.exit())).containsOnly(3);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(from = "SECOND", to = "THIRD")
     void a_folder_is_continued_to_the_bytes_of_a_new_one(Release release) throws IOException {
