@@ -54,8 +54,10 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- for modules whose tests compute for minutes: the optimising compiler, for the hottest code only and with little inlining -->
     <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
-    <!-- the phase in which a module's artifacts go to target/repository; none for what is not published -->
-    <publish.phase>package</publish.phase>
+    <!-- the phase in which the archive is made and tested; the profiles archive, medium and release set it -->
+    <archive.phase>none</archive.phase>
+    <!-- the phase in which a module's jars, sources and Javadoc go to target/repository; none for what is not published -->
+    <publish.phase>${archive.phase}</publish.phase>
     <test.groups.excluded>heavy,catalogue,slow,medium</test.groups.excluded>
     <!-- whether small examples are verified with the full budgets -->
     <earshot.test.full>false</earshot.test.full>
@@ -243,8 +245,18 @@
       </properties>
     </profile>
     <profile>
+      <!-- adds the jars of sources and Javadoc, target/repository, and the archive in maven/distribution/target -->
+      <id>archive</id>
+      <properties>
+        <archive.phase>package</archive.phase>
+      </properties>
+    </profile>
+    <profile>
       <!-- what Maven Central asks for but signatures, in maven/distribution/target/central: see CONTRIBUTING.md -->
       <id>release</id>
+      <properties>
+        <archive.phase>package</archive.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -268,11 +280,12 @@
       </build>
     </profile>
     <profile>
-      <!-- adds the tests tagged medium, in the same JVMs and with the same budgets as the quick ones -->
+      <!-- adds the archive, and the tests tagged medium, in the same JVMs and with the same budgets as the quick ones -->
       <id>medium</id>
       <activation><property><name>env.EARSHOT_MEDIUM_TESTS</name></property></activation>
       <properties>
         <test.groups.excluded>heavy,catalogue,slow</test.groups.excluded>
+        <archive.phase>package</archive.phase>
       </properties>
     </profile>
     <profile>

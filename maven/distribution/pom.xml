@@ -42,7 +42,7 @@
           <execution>
             <id>completion</id>
             <goals><goal>run</goal></goals>
-            <phase>prepare-package</phase>
+            <phase>${archive.phase}</phase>
             <configuration>
               <target>
                 <java jar="${project.basedir}/../../cli/target/earshot-cli.jar" fork="true" failonerror="true" logError="true" output="${project.build.directory}/completion">
@@ -61,7 +61,7 @@
         <executions>
           <execution>
             <goals><goal>single</goal></goals>
-            <phase>package</phase>
+            <phase>${archive.phase}</phase>
             <configuration>
               <descriptors><descriptor>src/main/archive.xml</descriptor></descriptors>
               <appendAssemblyId>false</appendAssemblyId>
@@ -76,10 +76,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
+          <execution><id>default-test</id><phase>none</phase></execution>
           <execution>
-            <id>default-test</id>
-            <!-- the tests install the archive -->
-            <phase>integration-test</phase>
+            <id>archive</id>
+            <goals><goal>test</goal></goals>
+            <!-- the tests install the archive; within a phase, plugins run in the order of this file -->
+            <phase>${archive.phase}</phase>
             <configuration>
               <systemPropertyVariables>
                 <earshot.version>${project.version}</earshot.version>

@@ -201,7 +201,7 @@ class NewProjectTest {
         System.setProperty("earshot.repository", "repository");
         Path jar = repository.resolve(FixtureRepository.path("earshot-cli", ".jar"));
         String advice = "; a project needs a copy of Earshot's artifacts, so install Earshot again, or in a clone run"
-                + " mvn -DskipTests package";
+                + " mvn -Parchive -DskipTests package";
 
         Files.writeString(jar, "cut short");
         refused("'" + jar + "' does not match its checksum" + advice, "new", "deep/vote");

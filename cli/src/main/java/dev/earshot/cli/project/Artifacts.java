@@ -115,7 +115,7 @@ record Artifacts(Path repository) {
     private InputException broken(String path, String problem) {
         return new InputException("'" + repository.resolve(path) + "' " + problem
                 + "; a project needs a copy of Earshot's artifacts, so install Earshot again, or in a clone run"
-                + " mvn -DskipTests package");
+                + " mvn -Parchive -DskipTests package");
     }
 
     private static String sha1(byte[] content) {
