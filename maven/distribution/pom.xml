@@ -18,8 +18,12 @@
   </properties>
 
   <dependencies>
-    <!-- is built after all else that the archive holds -->
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId></dependency>
+    <!-- these two are named so that they are built before the archive -->
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.earshot</groupId><artifactId>earshot-akka</artifactId><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

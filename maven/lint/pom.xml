@@ -24,7 +24,11 @@
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version><scope>test</scope></dependency>
     <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.3</version><scope>test</scope></dependency>
     <!-- what is linted, and what it is compiled against -->
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-benchmarks</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>

@@ -13,7 +13,23 @@
   <description>Verifies the protocols of a project in its build.</description>
 
   <dependencies>
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId></dependency>
+    <!-- Only what "earshot verify" loads, which DependenciesTest tries. Of these three it needs no library. -->
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.maven.plugin-tools</groupId><artifactId>maven-plugin-annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -26,6 +42,15 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive><manifestEntries><Automatic-Module-Name>dev.earshot.maven</Automatic-Module-Name></manifestEntries></archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- the manifest of the command line's jar would bring in all of cli/target/lib, which users' builds lack -->
+          <classpathDependencyExcludes><exclude>dev.earshot:earshot-cli</exclude></classpathDependencyExcludes>
+          <additionalClasspathElements><element>${project.basedir}/../../cli/target/classes</element></additionalClasspathElements>
         </configuration>
       </plugin>
       <plugin>

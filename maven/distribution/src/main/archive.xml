@@ -56,7 +56,6 @@
       <useProjectArtifact>false</useProjectArtifact>
       <excludes>
         <exclude>dev.earshot:earshot-cli</exclude>
-        <exclude>dev.earshot:earshot-maven-plugin</exclude>
       </excludes>
     </dependencySet>
   </dependencySets>

@@ -18,6 +18,8 @@ import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VerifyMojoTest {
     private static final Path TUTORIAL = Path.of("../../docs/tutorial/tutorial");
@@ -80,6 +82,38 @@ class VerifyMojoTest {
         mojo.execute();
 
         assertThat(project.resolve("out/earshot.html")).content().contains("TwoThirdsVote");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @CsvSource({
+        "text,earshot.txt",
+        "json,earshot.json",
+        "junit,TEST-earshot.xml",
+        "sarif,earshot.sarif",
+        "html,earshot.html"
+    })
+    void each_format_reports_a_proof_and_a_refutation(String format, String file) throws Exception {
+        VerifyMojo mojo = mojo("TwoThirdsVote", "MajorityVote");
+        mojo.format = format;
+
+        assertThatThrownBy(mojo::execute).hasMessageStartingWith("a claim is refuted by an executed run: MajorityVote");
+        assertThat(project.resolve("out").resolve(file)).content().contains("TwoThirdsVote", "MajorityVote");
+    }
+
+    @Test
+    void a_mistyped_format_or_protocol_is_named() throws Exception {
+        VerifyMojo mojo = mojo();
+        mojo.protocols = List.of("LastVotin");
+
+        assertThatThrownBy(mojo::execute)
+                .hasMessageStartingWith("nothing was verified: error: ")
+                .hasMessageContainingAll("LastVotin'", "LastVoting");
+        mojo.protocols = List.of("LastVoting");
+        mojo.format = "htm";
+        assertThatThrownBy(mojo::execute)
+                .hasMessageStartingWith("nothing was verified: error: ")
+                .hasMessageContaining("'htm'");
     }
 
     @Tag("medium")
