@@ -188,7 +188,7 @@ class NewProjectTest {
 
         Path repository = folder.resolve(".earshot/repository");
         assertThat(files(repository))
-                .hasSize(2 * (4 + 7 * 3))
+                .hasSize(2 * (4 + 8 * 3))
                 .noneMatch(file -> file.toString().contains("javadoc"))
                 .allSatisfy(file -> assertThat(file)
                         .hasSameBinaryContentAs(FixtureRepository.shared().resolve(repository.relativize(file))));
