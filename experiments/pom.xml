@@ -29,7 +29,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- no Java API here -->
+          <!-- no Java API here; the top package stays, since Maven Central asks for a Javadoc jar -->
           <excludePackageNames>dev.earshot.experiments.*</excludePackageNames>
         </configuration>
       </plugin>
