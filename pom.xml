@@ -106,6 +106,7 @@
             <systemPropertyVariables>
               <golden.update>${golden.update}</golden.update>
               <earshot.test.full>${earshot.test.full}</earshot.test.full>
+              <earshot.test.cpu-times>${project.build.directory}/cpu-times</earshot.test.cpu-times>
             </systemPropertyVariables>
           </configuration>
         </plugin>
