@@ -199,6 +199,7 @@ class AdviceTest {
     }
 
     /** Each value makes the mean far higher, by an event that none of the runs has. */
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

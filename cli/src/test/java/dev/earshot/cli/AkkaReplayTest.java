@@ -37,6 +37,7 @@ class AkkaReplayTest {
         assertThat(akka.exit()).isEqualTo(lockstep.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void code_that_throws_does_so_on_akka() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote", "!in.isMajority\\(\\)", "in.size() < 0");

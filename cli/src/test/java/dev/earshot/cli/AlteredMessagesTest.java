@@ -127,6 +127,7 @@ class AlteredMessagesTest {
                 .contains("LastVoting claims nothing of runs in which messages are altered");
     }
 
+    @Tag("medium")
     @Test
     void lies_inside_trees_are_told_in_runs_and_replayed() {
         for (String command : new String[] {"run --instances", "simulate --runs"}) {

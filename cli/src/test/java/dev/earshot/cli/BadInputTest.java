@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +107,7 @@ class BadInputTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void inputs_that_cannot_be_made_up_as_given() {
         String third = Third.class.getName();
@@ -277,6 +279,7 @@ class BadInputTest {
                 "nowhere");
     }
 
+    @Tag("medium")
     @Test
     void a_static_initialiser_of_a_class_that_is_used_throws() throws IOException {
         Path classes = Javac.compiled(folder, "Angry", """
@@ -310,6 +313,7 @@ class BadInputTest {
         assertThat(explored.exit()).as(explored.both()).isIn(1, 3);
     }
 
+    @Tag("medium")
     @Test
     void a_class_that_is_no_protocol_or_cannot_be_loaded() throws IOException {
         Path classes = Javac.compiled(folder, "Rule", "public class Rule {}");

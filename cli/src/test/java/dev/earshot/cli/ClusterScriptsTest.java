@@ -76,6 +76,7 @@ class ClusterScriptsTest {
         check(List.of("bash", script.toString()), "SLURM_ARRAY_TASK_ID", last + 1, "merge", "results");
     }
 
+    @Tag("medium")
     @Test
     void the_pods_of_the_indexed_job_make_the_whole_study() throws Exception {
         Object job = new Yaml().load(Files.readString(DOCS.resolve("study-job.yaml")));

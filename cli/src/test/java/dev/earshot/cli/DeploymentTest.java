@@ -220,6 +220,7 @@ class DeploymentTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void workers_give_the_bytes_of_one_machine_also_if_one_dies() throws Exception {
         assertSpread(40);

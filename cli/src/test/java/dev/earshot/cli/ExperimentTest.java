@@ -76,6 +76,7 @@ class ExperimentTest {
                         assertThat(document).contains("| `" + metric.column() + "` | " + metric.meaning() + " |"));
     }
 
+    @Tag("medium")
     @Test
     void every_experiment_that_comes_along_can_be_read() throws IOException {
         try (Stream<Path> files = Files.list(Repository.root().resolve("docs/experiments"))) {
@@ -138,6 +139,7 @@ class ExperimentTest {
         assertThat(json.out()).contains("\"ratio\" : null", "\"worse\" : [ ]");
     }
 
+    @Tag("medium")
     @Test
     void crashes_that_leave_a_quarter_undecided_are_a_regression_though_the_median_is_the_same() {
         String[] calm = quick("--set", "timeout=20ms", "--set", "limit=2s", "--set", "repetitions=100");
@@ -152,6 +154,7 @@ class ExperimentTest {
                 .contains("  slower  all   median run 20 ms -> 20 ms ", "\n          less is decided: 100 % -> 76 %\n");
     }
 
+    @Tag("medium")
     @Test
     void quantiles_with_too_few_instances_are_marked() throws IOException {
         Ran few = Ran.in(folder, quick("--set", "repetitions=2", "--out", "few"));

@@ -13,6 +13,7 @@ class ExplainCommandTest {
     @TempDir
     Path folder;
 
+    @Tag("medium")
     @Test
     void where_nothing_is_assumed_nothing_is_weakened() {
         Ran ran = Ran.in(folder, "explain", "OneThirdRule", "--weaken");

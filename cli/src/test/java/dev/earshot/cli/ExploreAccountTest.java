@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class ExploreAccountTest {
                 .isZero();
     }
 
+    @Tag("medium")
     @Test
     void reading_the_code_obeys_the_budget() {
         assertThat(explore(ExploredFixtures.Branching.class, "--budget time=1s").exit())

@@ -83,6 +83,7 @@ class ExploreJunitTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void a_refuted_claim_fails_with_its_run_and_what_is_unknown_is_an_error() throws Exception {
         String classes = Tutorial.compiled(folder, "MajorityVote");
@@ -124,6 +125,7 @@ class ExploreJunitTest {
         assertThat(ran.exit()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void what_is_reachable_and_not_reached_is_an_error() throws Exception {
         Ran ran = earshot("explore", "LastVoting", "--n", "2", "--rounds", "1", "--format", "junit");
@@ -132,6 +134,7 @@ class ExploreJunitTest {
         assertThat(ran.exit()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void a_protocol_that_claims_nothing_does_not_pass() throws Exception {
         String classes = Tutorial.compiled(folder, "MajorityVote", "(spec\\.|Consensus.claim).*;", "");
@@ -142,6 +145,7 @@ class ExploreJunitTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void assumptions_that_are_asked_for_are_tests() throws Exception {
         Ran ran = earshot("explore", "UniformVoting", "--n", "3", "--needed", "--format", "junit");
@@ -152,6 +156,7 @@ class ExploreJunitTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void an_induction_is_one_test() throws Exception {
         Ran kept = earshot("explore", "OneThirdRule", "--n", "3", "--inductive", "--format", "junit");

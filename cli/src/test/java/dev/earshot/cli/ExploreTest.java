@@ -49,6 +49,7 @@ class ExploreTest {
         assertThat(reduced.err()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void a_wrong_protocol_is_refuted_among_the_fewest_processes_and_the_run_replays() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote");
@@ -176,6 +177,7 @@ class ExploreTest {
         assertThat(first.at("/claims/3/outcome").asText()).isEqualTo("holds");
     }
 
+    @Tag("medium")
     @Test
     void a_page_is_written_beside_the_runs() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote");
@@ -206,6 +208,7 @@ class ExploreTest {
                 .exists();
     }
 
+    @Tag("medium")
     @Test
     void states_that_are_too_many_are_counted_and_not_drawn() {
         Ran ran = earshot("explore", "LastVoting", "--n", "2", "--format", "html");

@@ -127,6 +127,7 @@ class FailingCodeTest {
                 });
     }
 
+    @Tag("medium")
     @Test
     void many_slow_calls_are_not_one_that_hangs() {
         System.setProperty("earshot.call.seconds", "1");

@@ -102,6 +102,7 @@ class FiguresTest {
         assertThat(faults).containsOnly("");
     }
 
+    @Tag("medium")
     @Test
     void how_often_assumptions_hold_in_short_rounds_is_what_the_page_says() {
         assumptions("--set", "timeout=10ms", "--set", "protocol=FloodMin");

@@ -79,6 +79,7 @@ class FrozenShardsTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"sample", "refuted", "simulate", "experiment", "akka"})
     void they_merge_to_the_result_that_their_release_gave(String study) throws IOException {

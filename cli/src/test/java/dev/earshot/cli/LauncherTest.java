@@ -170,6 +170,7 @@ class LauncherTest {
         assertThat(builds()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void two_first_starts_at_once_build_once() throws Exception {
         Process one = start(Map.of(), "one");
@@ -310,6 +311,7 @@ class LauncherTest {
                 .doesNotContain("Tiered");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "simulate X --runs 19999 --seed 60000, '', -XX:TieredStopAtLevel=1",

@@ -89,6 +89,7 @@ class LoadTest {
         assertThat(cells.at("/1/timeout_mean_ns/estimate").asDouble()).isEqualTo(5e9);
     }
 
+    @Tag("medium")
     @Test
     void only_a_healthy_run_has_no_infinite_latency_at_its_limit() throws IOException {
         String study = STEADY
@@ -100,6 +101,7 @@ class LoadTest {
         assertThat(ran(folder, "experiment " + study).out()).contains("limit is too short");
     }
 
+    @Tag("medium")
     @Test
     void wrong_durations_and_steps_are_refused() throws IOException {
         for (List<String> wrong : List.of(

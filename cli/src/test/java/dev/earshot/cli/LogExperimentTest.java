@@ -48,6 +48,7 @@ class LogExperimentTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void with_constant_times_the_figures_are_those_of_the_protocols_on_paper() throws IOException {
         Map<String, Double> cells = measured("LastVoting --delay 5ms --sync none --load sequential --duration 1s");
@@ -149,6 +150,7 @@ class LogExperimentTest {
                         "\nOneThirdRule +reads without writes\nSlotPaxos as OneThirdRule +reads without writes\n");
     }
 
+    @Tag("medium")
     @Test
     void bad_input_is_refused() {
         refused("--n 65", "--n 65 is too many: the limit is 64");

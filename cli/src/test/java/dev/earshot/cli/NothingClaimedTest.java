@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class NothingClaimedTest {
                         + statements + " } }");
     }
 
+    @Tag("medium")
     @Test
     void a_forgotten_interface_is_pointed_at() throws IOException {
         String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/MajorityVote.java"));
@@ -41,6 +43,7 @@ class NothingClaimedTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void premises_alone_can_be_run_but_not_verified() throws IOException {
         Javac.compiled(folder, "Toy", stating("spec.assume(dev.earshot.specs.heardof.PerRound.noSplit());"));
@@ -54,6 +57,7 @@ class NothingClaimedTest {
         assertThat(simulated.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void definedness_alone_is_asked_for_by_name() throws IOException {
         Javac.compiled(folder, "Toy", stating(""));
@@ -64,6 +68,7 @@ class NothingClaimedTest {
         assertThat(earshot("verify Toy --cases 20 --claim definedness").exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void overridden_claims_are_named_and_others_are_deselected_only_by_the_user() throws IOException {
         Javac.compiled(
@@ -95,6 +100,7 @@ class NothingClaimedTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void an_overridden_specify_is_noted_unless_it_is_called() throws IOException {
         String source = stating("/*SUPER*/ spec.property(\"yes\", g -> true);")

@@ -211,6 +211,7 @@ class OwnClassTest {
         assertThat(ran.out()).contains(expected);
     }
 
+    @Tag("medium")
     @Test
     void an_experiment_runs_the_users_class() throws IOException {
         Ran ran = earshot(

@@ -96,6 +96,7 @@ class PlantedClaimsTest {
         softly.assertAll();
     }
 
+    @Tag("medium")
     @Test
     void a_false_claim_in_any_place_fails_a_sample() throws IOException {
         for (Planted planted : compiled(Stream.of(Place.values()).map(this::anyKindIn))) {

@@ -56,6 +56,7 @@ class PlatformTest {
         assertThat(onRiscV("explore", "OneThirdRule", "--n", "2").waitFor()).isZero();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"amd64, 30", "aarch64, 29"})
     void the_versions_that_the_refusal_names_are_the_newest_that_the_solver_is_linked_with(String processor, int cxx)

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ class RepositoryPathsTest {
         return Files.writeString(root.resolve(path), text).toString();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {".git/HEAD", "pom.xml"})
     void inherited_claims_in_a_module_are_shown_in_their_own_file(String marker) throws IOException {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -151,6 +152,7 @@ class RunCommandTest {
     }
 
     /** When the last process decides, the first one has left: what it had not done was never waited for. */
+    @Tag("medium")
     @Test
     void a_claim_that_becomes_false_with_the_last_decision_is_refuted_in_every_run() throws IOException {
         String classes = Tutorial.compiled(
@@ -294,6 +296,7 @@ class RunCommandTest {
                         + " @Override protected java.util.Optional<Integer> output() { return " + output + "; }");
     }
 
+    @Tag("medium")
     @Test
     void an_output_that_is_null_is_refuted_wherever_it_runs() throws IOException {
         String classes = puttingOut("decided ? null : java.util.Optional.empty()");

@@ -67,6 +67,7 @@ class SampleAndReplayTest {
         assertThat(ran.out()).contains("replay:");
     }
 
+    @Tag("medium")
     @Test
     void a_sample_of_a_wrong_protocol_keeps_its_smallest_failing_run_which_replays() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote");
@@ -85,6 +86,7 @@ class SampleAndReplayTest {
                 .contains("breaks \"agreement\"");
     }
 
+    @Tag("medium")
     @Test
     void a_replay_of_repaired_code_says_what_is_different_and_is_undecided() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote");
@@ -159,6 +161,7 @@ class SampleAndReplayTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void json_has_what_the_text_has() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote");
@@ -203,6 +206,7 @@ class SampleAndReplayTest {
         return new ObjectMapper().readTree(ran.out());
     }
 
+    @Tag("medium")
     @Test
     void a_protocol_whose_code_throws_is_the_operators_to_mend() throws IOException {
         String init = Tutorial.compiled(folder, "MajorityVote", "x = input;", "x = Integer.valueOf(input + \"!\");");

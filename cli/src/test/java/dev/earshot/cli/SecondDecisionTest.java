@@ -11,6 +11,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class SecondDecisionTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"run", "simulate", "sample", "explore", "verify"})
     void a_second_decision_of_something_else_is_refuted(String command) {

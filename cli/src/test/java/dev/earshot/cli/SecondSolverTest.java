@@ -285,6 +285,7 @@ class SecondSolverTest {
         assertThat(share.confirmed()).isEqualTo(share.asked());
     }
 
+    @Tag("medium")
     @Test
     void cvc5_confirms_proofs_whatever_the_names_are() throws IOException {
         Share share = askCvc5("Names", "--cases", "5", "--classpath", names.toString());

@@ -120,12 +120,14 @@ class ShardTest {
         assertThat(whole.files()).containsOnlyKeys("first.itf.json");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {SAMPLE + " --rounds 3", SIMULATE, EXPERIMENT + " --set repetitions=1"})
     void there_may_be_more_shards_than_runs(String command) throws IOException {
         assertThat(compared(command, "", 3).out()).startsWith("SAMPLED ");
     }
 
+    @Tag("medium")
     @Test
     void an_experiment_merges_to_the_same_folder() throws IOException {
         Outcome whole = compared(EXPERIMENT + " --set repetitions=7 --undecided 5%", "", 1, 3);
@@ -134,6 +136,7 @@ class ShardTest {
         assertThat(whole.files().keySet()).anyMatch(name -> name.endsWith(".svg"));
     }
 
+    @Tag("medium")
     @Test
     void a_stopping_rule_stops_each_setting_where_one_run_would() throws IOException {
         Outcome whole =
@@ -142,6 +145,7 @@ class ShardTest {
         assertThat(whole.out()).contains("SAMPLED 70 runs of 2 settings");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -199,6 +203,7 @@ class ShardTest {
     }
 
     /** The planted fault: if the merge made the runs again, or the comparison were blind, the two would be equal. */
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -156,6 +156,7 @@ class SimulateCommandTest {
         assertThat(Ran.in(folder, "replay", file).exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void code_that_is_no_function_of_its_state_is_refuted() throws IOException {
         String classes = Tutorial.compiled(

@@ -40,6 +40,7 @@ class SweepCommandTest {
         assertThat(ran.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void what_is_only_explored_is_not_called_proved() throws IOException {
         Ran ran = fractions("p.decide > 7", "--n", "3", "-P", "adopt=4", "-P", "decide=7..8");

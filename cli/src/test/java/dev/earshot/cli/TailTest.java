@@ -44,6 +44,7 @@ class TailTest {
         return cell.requiredAt("/instance_latency_ns/" + path).asDouble(Double.POSITIVE_INFINITY) / 1e6;
     }
 
+    @Tag("medium")
     @Test
     void a_long_timeout_shows_in_the_tail_and_the_ranking_and_the_rows_agree() throws IOException {
         JsonNode slow = cell(LOSSY + " --set timeout=5s,20ms --set seed=1 --set rows=instances --out o");
@@ -116,6 +117,7 @@ class TailTest {
         assertThat(cell.at("/decisions_per_s/estimate").asDouble()).isEqualTo(6);
     }
 
+    @Tag("medium")
     @Test
     void a_warm_up_is_left_out_by_count_or_by_time() throws IOException {
         JsonNode cells = json("experiment" + STEADY + " --set pause=p0@0ms..1s --set warm-up=none,1,1s,50s")
@@ -205,6 +207,7 @@ class TailTest {
         assertThat(resumed.at("/setting/catch-up").asText()).isEqualTo("first");
     }
 
+    @Tag("medium")
     @Test
     void a_search_runs_for_each_other_setting_and_does_not_depend_on_threads() throws IOException {
         String command = "experiment tune" + STEADY
@@ -222,6 +225,7 @@ class TailTest {
         assertThat(json(command + 3)).isEqualTo(found);
     }
 
+    @Tag("medium")
     @Test
     void a_search_has_no_winner_if_nothing_decides_or_a_claim_is_false() throws IOException {
         String command = "experiment tune" + STEADY + " --set limit=20ms --over timeout=1ms..2ms";
@@ -275,6 +279,7 @@ class TailTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void shards_with_misread_delay_files_merge_and_compare_but_a_new_study_says_what_to_do() throws IOException {
         for (String file : List.of("mixed.csv", "pings.txt", "upper.csv", "units.csv")) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +107,7 @@ class UntestedClaimTest {
         assertThat(earshot("sample", "--length", "2", "--rounds", "20").exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void runs_and_replays_say_which_claims_were_asked_nowhere() throws IOException {
         Ran simulated = earshot("simulate", "--record", "run.itf.json");

@@ -87,6 +87,7 @@ class VerifyTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_protocol_that_is_right_is_proved_and_the_second_time_from_the_cache() {
         Ran first = earshot("verify", "TwoPhaseCommit", "--cases", "20", "--format", "html", "--out", "report");

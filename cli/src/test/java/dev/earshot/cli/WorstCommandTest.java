@@ -86,6 +86,7 @@ class WorstCommandTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.runtime.policy.Normal;
@@ -18,6 +19,7 @@ import dev.earshot.specs.InitialisationOrder;
 import dev.earshot.specs.PackageSize;
 import java.util.Set;
 
+@ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.experiments", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest

@@ -124,6 +124,7 @@ class CatalogExplorationTest {
         assertThat(exploration.summary().tally().states()).isEqualTo(states);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"UniformVoting, 443, 44", "BenOr, 3026, 88"})
     void six_processes_that_take_any_of_equal_votes_are_alike(String name, long states, long orbits) {
@@ -144,6 +145,7 @@ class CatalogExplorationTest {
                 .isInstanceOf(Exploration.Holds.class);
     }
 
+    @Tag("medium")
     @Test
     void flood_min_for_three_values_holds_among_four() {
         assertThreeValues(4, 3928);
@@ -391,6 +393,7 @@ class CatalogExplorationTest {
                 .count();
     }
 
+    @Tag("medium")
     @Test
     void what_is_assumed_is_explored_without() {
         assertThat(Catalog.entries().stream()

@@ -42,6 +42,7 @@ class CatalogReadingTest {
         Validator.validate(protocol, reading.orElseThrow().model(), 1, cases / 2);
     }
 
+    @Tag("medium")
     @Test
     void only_what_cannot_be_read_is_listed_without_a_proof() {
         assertThat(Catalog.entries())

@@ -14,9 +14,11 @@ import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CatalogTest {
+    @Tag("medium")
     @Test
     void every_algorithm_of_the_module_is_listed_once() {
         List<String> written = new ClassFileImporter()

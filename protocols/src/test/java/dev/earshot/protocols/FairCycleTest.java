@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class FairCycleTest {
         assertNeverAllDecide(found("UniformVoting", 3, List.of(), List.of()));
     }
 
+    @Tag("medium")
     @Test
     void last_voting_can_run_for_ever_with_phases_that_only_differ_in_number() {
         FairCycle.Found found = found("LastVoting", 2, List.of("non-empty"), List.of("complete"));
@@ -82,6 +84,7 @@ class FairCycleTest {
         assertNeverAllDecide(found);
     }
 
+    @Tag("medium")
     @Test
     void a_search_that_may_not_end_says_so() {
         ExplorationOptions bounded = ExplorationOptions.of(2).withRounds(4);

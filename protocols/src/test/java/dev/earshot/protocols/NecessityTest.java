@@ -49,6 +49,7 @@ class NecessityTest {
                 .filter(entry -> !Sequence.class.isAssignableFrom(entry.type()));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("dev.earshot.protocols.CatalogProofs#central")
     void an_invariant_left_out_is_missed(Entry entry) {

@@ -30,6 +30,7 @@ class VerdictsAgreeTest {
         return CatalogProofs.entries();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("dev.earshot.protocols.CatalogProofs#central")
     void every_claim_that_is_proved_holds_among_few_and_every_other_is_reached(Entry entry) {

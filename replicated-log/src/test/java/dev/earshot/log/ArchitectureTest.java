@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.specs.HiddenData;
@@ -15,6 +16,7 @@ import dev.earshot.specs.InitialisationOrder;
 import dev.earshot.specs.PackageSize;
 import java.util.Set;
 
+@ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.log", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String CORE =

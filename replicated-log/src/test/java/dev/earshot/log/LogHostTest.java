@@ -138,6 +138,7 @@ class LogHostTest {
                 .hasMessage("a group file gives each member its own bind; leave out bind(...)");
     }
 
+    @Tag("medium")
     @Test
     void a_state_machine_that_leaves_an_interrupt_set_does_not_stop_the_host() throws IOException {
         ReplicatedLog<Journal> log = start(builder(), group(1, "")).get(0);

@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.specs.HiddenData;
@@ -16,6 +17,7 @@ import dev.earshot.specs.InitialisationOrder;
 import dev.earshot.specs.PackageSize;
 import java.util.Set;
 
+@ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.runtime", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String SHELL = "Member|MemberBuilder|MemberThread|Node|Requests|Subscribers|Telemetry";

@@ -8,6 +8,7 @@ import dev.earshot.specs.api.Attachment;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HiddenDataTest {
@@ -19,6 +20,7 @@ class HiddenDataTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_new_list_and_a_new_use_of_attachments_are_found() {
         var planted = new ClassFileImporter().importClasses(Carrying.class, Attaching.class);

@@ -11,6 +11,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is said of branches that no small group was seen to take. */
@@ -94,6 +95,7 @@ class BranchesTest {
                 .anyMatch(note -> note.contains("it is not known whether the code goes where 51 <= "));
     }
 
+    @Tag("medium")
     @Test
     void a_branch_that_is_hard_to_search_is_given_up_before_the_largest_group() {
         Report report = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())

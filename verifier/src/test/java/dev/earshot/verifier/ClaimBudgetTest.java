@@ -53,6 +53,7 @@ class ClaimBudgetTest {
                 .orElseThrow();
     }
 
+    @Tag("medium")
     @Test
     void the_first_open_obligation_of_each_claim_uses_up_its_budget() {
         Report report = verified(spec -> {
@@ -76,6 +77,7 @@ class ClaimBudgetTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void an_open_invariant_uses_up_the_budget_of_all_claims_whatever_the_cache_holds() {
         Verifier verifier = new Verifier(SMALL, (done, total, task) -> {}, Reader.create(), ProofStore.inMemory());
@@ -88,6 +90,7 @@ class ClaimBudgetTest {
         assertThat(areCut(verifier.verify(protocol))).containsExactly(false, true);
     }
 
+    @Tag("medium")
     @Test
     void a_hard_claim_is_proved_beside_two_properties_that_exhaust_their_effort() {
         Effort tiny = new Effort(3_000, 100_000);
@@ -148,6 +151,7 @@ class ClaimBudgetTest {
                 .isInstanceOf(SearchResult.Found.class);
     }
 
+    @Tag("medium")
     @Test
     void a_later_obligation_is_still_refuted_in_a_larger_group() {
         Report report = verified(spec -> spec.step(

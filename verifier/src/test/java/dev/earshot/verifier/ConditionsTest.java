@@ -80,6 +80,7 @@ class ConditionsTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void whatever_is_evaluated_in_a_run_is_to_be_defined() {
         String present = " is defined: the option is present where get() is called";
@@ -98,6 +99,7 @@ class ConditionsTest {
                 .containsExactly("start \"known first\"" + present, "condition \"known then\"" + present);
     }
 
+    @Tag("medium")
     @Test
     void constraints_are_calculated_without_overflow() {
         assertThat(constrained(spec -> spec.constrain("5f < n", p -> 5 * p.f < p.n())))

@@ -124,6 +124,7 @@ class EnoughTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void what_changes_something_where_an_integer_overflows_leaves_nothing_proved() {
         Report report = report(Wrapping::new, unchanged());
@@ -134,6 +135,7 @@ class EnoughTest {
         assertThat(report.claims()).noneMatch(it -> it.verdict() instanceof Verdict.Proved);
     }
 
+    @Tag("medium")
     @Test
     void what_tests_first_is_proved_with_and_without_assumptions() {
         assertThat(report(Careful::new, unchanged()).exitCode()).isZero();
@@ -164,6 +166,7 @@ class EnoughTest {
         assertThat(report.exitCode()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void what_cannot_be_read_leaves_nothing_proved() {
         Report report = report(Halving::new, unchanged());

@@ -10,9 +10,11 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ThrowingClaimsTest.Sure;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GoodRoundReplayTest {
+    @Tag("medium")
     @Test
     void the_counterexample_to_a_good_round_replays() {
         Protocol<Sure> protocol = Protocol.of(

@@ -16,6 +16,7 @@ import dev.earshot.verifier.report.Reports;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verdicts where the constraints leave out small groups, large ones, or all. */
@@ -83,6 +84,7 @@ class GroupsTest {
         return verified(constraint).claims().get(0).verdict();
     }
 
+    @Tag("medium")
     @Test
     void premises_are_possible_if_only_larger_groups_satisfy_them() {
         Report wanted = ToyBudget.verifier().verify(Protocol.of(Wanted.class, Map.of("k", 7)));
@@ -102,6 +104,7 @@ class GroupsTest {
                         new Verdict.Vacuous("the premises contradict each other for every n, so any proof is vacuous"));
     }
 
+    @Tag("medium")
     @Test
     void a_proof_about_groups_that_are_too_large_to_be_searched_is_none() {
         Verdict verdict = verdict(p -> p.n() > 1000);
@@ -118,6 +121,7 @@ class GroupsTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void what_is_possible_for_one_process_is_not_for_three_if_there_are_no_more() {
         Report report = ToyBudget.verifier().verify(Protocol.of(Idle::new, (Spec<Idle> spec) -> {
@@ -131,6 +135,7 @@ class GroupsTest {
         assertThat(report.exitCode()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void every_output_names_the_constraints_under_which_something_is_proved() {
         Reports reports = Reports.of(List.of(verified(p -> p.n() < 4)));

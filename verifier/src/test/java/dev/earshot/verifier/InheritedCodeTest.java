@@ -99,6 +99,7 @@ class InheritedCodeTest {
         assertThat(agreement(Follow::new)).isInstanceOf(Verdict.Refuted.class);
     }
 
+    @Tag("medium")
     @Test
     void what_is_not_defined_in_inherited_code_is_told_at_the_line_that_calls_it() {
         Protocol<Rash> protocol = Protocol.of(Rash::new, spec -> spec.invariant("0 <= phase", g -> g.phase() >= 0));

@@ -192,6 +192,7 @@ class OutputTest {
                 });
     }
 
+    @Tag("medium")
     @Test
     void a_result_that_cannot_be_read_leaves_open_whether_it_throws() {
         Report report =

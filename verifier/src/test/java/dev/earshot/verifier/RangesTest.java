@@ -309,6 +309,7 @@ class RangesTest {
         assertThat(report.exitCode()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void a_constant_that_overflows_for_some_parameters_leaves_nothing_proved() {
         Report report = ToyBudget.verifier().verify(Protocol.of(Scaled.class, Map.of("f", 1)));
@@ -326,6 +327,7 @@ class RangesTest {
         assertThat(report.exitCode()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void an_invariant_that_bounds_a_counter_proves_that_it_does_not_overflow() {
         assertThat(verified(

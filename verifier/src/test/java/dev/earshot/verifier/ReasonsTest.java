@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReasonsTest {
@@ -79,6 +80,7 @@ class ReasonsTest {
                 .isEqualTo(Map.of("majority", List.of("Hear")));
     }
 
+    @Tag("medium")
     @Test
     void what_nothing_needs_is_named_once_all_is_proved() {
         Reasons whole = reasons(true);

@@ -12,6 +12,7 @@ import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs against terminations. */
@@ -107,6 +108,7 @@ class RefutedTerminationTest {
                 .hasExactlyElementsOfTypes(Verdict.NotInductive.class);
     }
 
+    @Tag("medium")
     @Test
     void a_claim_whose_name_begins_with_that_of_a_termination_is_another_claim() {
         assertThat(verdicts(

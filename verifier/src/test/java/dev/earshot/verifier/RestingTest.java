@@ -90,6 +90,7 @@ class RestingTest {
         assertThat(reports.result()).startsWith("RESULT proved=0 refuted=0 unknown=0 given=3 not_inductive=1 ");
     }
 
+    @Tag("medium")
     @Test
     void a_claim_that_follows_from_a_false_one_is_unknown() {
         Report report = verified(spec -> {
@@ -218,6 +219,7 @@ class RestingTest {
                                         + " g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f)"));
     }
 
+    @Tag("medium")
     @Test
     void nothing_is_said_to_hold_below_a_claim_that_is_refuted() {
         Report report = ToyBudget.verifier(20)

@@ -146,6 +146,7 @@ class SentinelTest {
                 protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 300);
     }
 
+    @Tag("medium")
     @Test
     void a_claim_about_the_end_of_long_is_proved_or_refuted_by_a_run() {
         Report report = ToyBudget.verifier().verify(Protocol.of(OfLong::new, spec -> {
@@ -156,6 +157,7 @@ class SentinelTest {
         assertProvedAndRefuted(report);
     }
 
+    @Tag("medium")
     @Test
     void a_claim_about_the_end_of_int_is_proved_or_refuted_by_a_run() {
         Report report = ToyBudget.verifier().verify(Protocol.of(OfInt::new, spec -> {
@@ -166,6 +168,7 @@ class SentinelTest {
         assertProvedAndRefuted(report);
     }
 
+    @Tag("medium")
     @Test
     void a_sentinel_of_long_is_no_input_of_int() {
         Report report = ToyBudget.verifier().verify(Protocol.of(Stamped::new, spec -> {

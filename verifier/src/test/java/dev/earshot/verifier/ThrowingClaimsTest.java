@@ -54,6 +54,7 @@ class ThrowingClaimsTest {
                 .verdict();
     }
 
+    @Tag("medium")
     @Test
     void a_step_claim_that_may_throw_is_not_inductive_and_the_round_is_shown() {
         for (Specification<Sure> claims : List.<Specification<Sure>>of(

@@ -13,6 +13,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A constructor that refuses parameters which the constraints allow. */
@@ -64,6 +65,7 @@ class ThrowingConstructorTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void the_parameters_for_which_it_throws_are_told() {
         Report report = ToyBudget.verifier().verify(Protocol.of(Picky.class, Map.of("limit", 1)));

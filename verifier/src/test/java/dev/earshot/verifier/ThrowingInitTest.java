@@ -101,6 +101,7 @@ class ThrowingInitTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void the_solver_finds_the_one_input_that_no_sample_has() {
         Report report = ToyBudget.verifier()

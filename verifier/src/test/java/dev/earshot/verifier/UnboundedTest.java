@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code BigInteger} has no end, so nothing of it can overflow. */
@@ -69,6 +70,7 @@ class UnboundedTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void what_would_overflow_a_long_is_proved_and_what_is_false_refuted() {
         Report report = ToyBudget.verifier().verify(Protocol.of(Counting::new));

@@ -305,6 +305,7 @@ class VerdictTest {
                 .orElseThrow();
     }
 
+    @Tag("medium")
     @Test
     void code_that_throws_is_refuted_by_a_run_from_the_start() {
         Report report = verified(Overwhelmed.class);
@@ -320,6 +321,7 @@ class VerdictTest {
         assertThat(claim(report, "at most two are heard").verdict().isGood()).isFalse();
     }
 
+    @Tag("medium")
     @Test
     void a_claim_whose_code_throws_is_not_proved_even_if_it_is_a_tautology() {
         Report report = verified(Careless.class);
@@ -402,6 +404,7 @@ class VerdictTest {
                         "\"possible in Count: two are heard\" is known to be satisfiable only for some n: all hear of all, n >= 2");
     }
 
+    @Tag("medium")
     @Test
     void an_equals_that_does_not_keep_to_its_contract_is_read_as_it_is_written() {
         assertThat(verified(Agreeable.class).claims())

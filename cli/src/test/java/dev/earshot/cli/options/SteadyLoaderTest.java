@@ -7,6 +7,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class SteadyLoaderTest {
         return Files.readAllBytes(folder.resolve("One.class"));
     }
 
+    @Tag("medium")
     @Test
     void what_runs_and_what_is_read_stay_the_same_whichever_comes_first() throws Exception {
         URL[] places = {folder.toUri().toURL()};

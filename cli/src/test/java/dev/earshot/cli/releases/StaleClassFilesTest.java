@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class StaleClassFilesTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "verify copied.FloodMin",
@@ -74,6 +76,7 @@ class StaleClassFilesTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_class_that_is_missing_is_to_be_put_on_the_class_path() throws IOException {
         Path classes = Files.createDirectories(folder.resolve("classes/tutorial"));

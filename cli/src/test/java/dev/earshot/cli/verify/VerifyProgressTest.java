@@ -36,6 +36,7 @@ class VerifyProgressTest {
         return lines;
     }
 
+    @Tag("medium")
     @Test
     void obligations_that_hold_are_counted_without_a_verdict() {
         assertThat(soFar(Options.usual(), true))

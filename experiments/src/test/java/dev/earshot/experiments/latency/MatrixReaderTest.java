@@ -21,6 +21,7 @@ class MatrixReaderTest {
     @TempDir
     Path folder;
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             0,1,2¶3,0,4¶5,6,0                               :: ms :: 1 2 3 4 5 6

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class ComparisonTest {
         assertThat(worse(sample(8, i -> i), sample(8, i -> 100 + i))).contains(Criterion.MEDIAN);
     }
 
+    @Tag("medium")
     @Test
     void a_line_that_is_no_run_is_named_whatever_is_wrong_in_it() throws Exception {
         Experiment experiment = Toys.read("protocol: ToyOneThirdRule\ntimeout: 10ms\ninstances: 3\nrepetitions: 2\n");

@@ -88,6 +88,7 @@ class ExperimentReportTest {
         return Files.readString(folder.resolve("report.html")).replace("</td><td>", " | ");
     }
 
+    @Tag("medium")
     @Test
     void the_fastest_timeout_is_one_that_decides() throws Exception {
         String timeouts = "timeout: [10ms, 20ms, 30ms, 40ms]\n";
@@ -104,6 +105,7 @@ class ExperimentReportTest {
                 .doesNotContain("| as good", "| mean");
     }
 
+    @Tag("medium")
     @Test
     void eight_lines_are_two_panels_named_by_the_first_key() throws Exception {
         String grid = "loss: [0, 0.1]\ndelay: [1ms, 2ms]\ncrash: [none, p0]\ntimeout: [10ms, 20ms, 30ms]\n";
@@ -128,6 +130,7 @@ class ExperimentReportTest {
         assertThat(many - few).isBetween(0L, 20_000L);
     }
 
+    @Tag("medium")
     @Test
     void a_browser_shows_the_page_without_complaint() throws Exception {
         Optional<Path> browser = Stream.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")

@@ -98,6 +98,7 @@ class ExperimentRunnerTest {
         assertThat(folder.resolve("one/runs.log")).doesNotExist();
     }
 
+    @Tag("medium")
     @Test
     void an_interrupted_sweep_goes_on_and_nothing_measured_is_lost() throws Exception {
         Experiment experiment = Toys.read(LOSSY);
@@ -223,6 +224,7 @@ class ExperimentRunnerTest {
                 .isEqualTo(200e6);
     }
 
+    @Tag("medium")
     @Test
     void instances_that_kept_their_assumptions_and_saw_a_good_phase_are_counted() throws Exception {
         Experiment experiment = Toys.read(
@@ -435,6 +437,7 @@ class ExperimentRunnerTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void whatever_goes_wrong_the_results_are_the_same_bytes_again() throws Exception {
         String text = "protocol: [ToyLastVoting, ToyOneThirdRule]\nn: 4\ndelay: regions\nloss: bursts(0.1, length 3)\n"

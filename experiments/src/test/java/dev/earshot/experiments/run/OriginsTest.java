@@ -136,6 +136,7 @@ class OriginsTest {
                         + " that one");
     }
 
+    @Tag("medium")
     @Test
     void what_was_measured_on_another_machine_is_not_gone_on_with() throws Exception {
         run(1);

@@ -7,6 +7,7 @@ import dev.earshot.experiments.Toys;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RealRunTest {
@@ -22,6 +23,7 @@ class RealRunTest {
         return new RealRun(experiment.settings().get(0).parameters(), 1, stopping(still)).run();
     }
 
+    @Tag("medium")
     @Test
     void the_latency_of_instances_that_came_while_nothing_moved_counts_from_when_they_were_due() throws Exception {
         Measurements measured = run("600s", Duration.ofSeconds(4));

@@ -50,6 +50,7 @@ class TunerTest {
         assertThat(result.runs()).isLessThanOrEqualTo(200);
     }
 
+    @Tag("medium")
     @Test
     void it_follows_a_narrow_valley_that_loses_in_the_scan() throws InterruptedException {
         // the scan has 8.66 and 13.3, where the latencies are 3.1 and 1.14

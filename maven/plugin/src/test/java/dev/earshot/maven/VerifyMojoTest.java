@@ -157,6 +157,7 @@ class VerifyMojoTest {
                 .isNotEmptyFile();
     }
 
+    @Tag("medium")
     @Test
     void code_that_cannot_be_read_fails_the_build_with_its_line() throws Exception {
         String harmless = Files.readString(TUTORIAL.resolve("Unreadable.java"))
@@ -168,6 +169,7 @@ class VerifyMojoTest {
                 .hasMessageStartingWith("Plain cannot be read: Plain.java:");
     }
 
+    @Tag("medium")
     @Test
     void code_that_cannot_be_read_is_still_refuted_by_a_run() throws Exception {
         assertThatThrownBy(mojo("Unreadable")::execute)

@@ -52,6 +52,7 @@ class EarlyStoppingTest {
         assertThat(run.now().processes()).allMatch(p -> p.decided(1));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"3, 2", "4, 2", "5, 4"})
     void no_claim_breaks_while_at_most_f_crash(int n, int f) {
@@ -88,6 +89,7 @@ class EarlyStoppingTest {
         assertThat(Checks.claim(Checks.refuted(sooner, 3, 3, 1_000))).isEqualTo("c + 1");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource
     void a_flaw_lets_one_decide_what_others_do_not_hold(Flaw flaw) {

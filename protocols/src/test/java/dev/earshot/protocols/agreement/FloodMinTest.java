@@ -80,6 +80,7 @@ class FloodMinTest {
     }
 
     /** Tolerating f - 1 crashes, that is, deciding after f rounds, while f do crash. */
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"3, 1", "4, 2"})
     void f_rounds_are_too_few(int n, int f) {

@@ -120,6 +120,7 @@ class EIGByzAmongFiveTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {EACH_ROUND, ALL_ROUNDS})
     void without_either_predicate_the_solver_finds_a_run_in_which_the_code_disagrees(String dropped) {

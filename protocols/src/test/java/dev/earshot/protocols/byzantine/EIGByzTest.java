@@ -146,6 +146,7 @@ class EIGByzTest {
     }
 
     /** The twin keeps all labels and the missing values, as the source does. A tree of any shape stands for the leaves that it has. */
+    @Tag("medium")
     @Test
     void it_decides_as_the_source_defines_whatever_arrives() {
         for (int seed = 0; seed < 300; seed++) {

@@ -59,6 +59,7 @@ class AlteredAteTest {
     }
 
     /** Exhaustive over all heard-of sets and two values; the numbers of safe pairs are known from model checking. */
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"4, 1, 0", "5, 1, 1", "6, 1, 2", "7, 1, 4"})
     void the_constraint_allows_exactly_the_safe_thresholds(int n, int alpha, int safe) {

@@ -56,12 +56,14 @@ class BrokenExplorationTest {
         assertBreaks(Protocol.of(() -> new BrokenUniformVoting<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"VOTE_FOR_ANY_VALUE, 2, 6", "DECIDE_ON_ANY_VOTE, 2, 6", "KEEP_THE_VALUE, 2, 6", "KEEP_THE_VOTE, 2, 9"})
     void coord_uniform_voting(BrokenCoordUniformVoting.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenCoordUniformVoting<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"FOLLOW_ITSELF, 2, 4", "DECIDE_ON_ANY_VOTE, 2, 4", "KEEP_THE_VALUE, 2, 4", "KEEP_THE_VOTE, 2, 6"})
     void simplified_coord_uniform_voting(BrokenSimplifiedCoordUniformVoting.Flaw flaw, int n, int rounds) {
@@ -95,6 +97,7 @@ class BrokenExplorationTest {
         assertBreaks(Protocol.of(() -> new BrokenLastVoting<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"HALF_TWICE, 2, 6"})
     void short_last_voting(BrokenShortLastVoting.Flaw flaw, int n, int rounds) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * execution among as few processes and in as few rounds as the explorer, which reads nothing, finds.
  */
 class CatalogueMutantsTest {
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"HALF_TWICE, 3, 2"})
     void one_third_rule(BrokenOneThirdRule.Flaw flaw, int n, int rounds) {

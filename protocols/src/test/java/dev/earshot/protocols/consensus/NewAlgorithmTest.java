@@ -65,6 +65,7 @@ class NewAlgorithmTest {
         assertThat(protocol.spec().synchrony()).isEqualTo(Spec.Synchrony.SAFE_ALWAYS);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5})
     void no_claim_breaks_whatever_is_heard(int n) {

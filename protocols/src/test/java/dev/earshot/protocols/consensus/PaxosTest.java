@@ -78,6 +78,7 @@ class PaxosTest {
         Checks.invariantsAreInductive(protocol, n);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "COLLECT_NOTHING, 2",

@@ -114,6 +114,7 @@ class UniformVotingTest {
             """);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void a_flaw_breaks_agreement_or_irrevocability_among_two(Flaw flaw) {

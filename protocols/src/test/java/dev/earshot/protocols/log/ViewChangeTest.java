@@ -96,6 +96,7 @@ class ViewChangeTest {
         Checks.invariantsAreInductive(protocol, n);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(names = "LONGEST_LOG", mode = EnumSource.Mode.EXCLUDE)
     void a_flaw_breaks_agreement_or_irrevocability(Flaw flaw) {

@@ -42,6 +42,7 @@ class MutationTest {
         assertThat(refuted).isPositive();
     }
 
+    @Tag("medium")
     @Test
     void a_judge_refuses_the_mutants_of_another_reading() {
         Judge judge = new Judge(read("UniformVoting"));

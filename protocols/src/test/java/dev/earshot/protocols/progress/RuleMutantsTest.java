@@ -36,6 +36,7 @@ class RuleMutantsTest {
                 Arguments.of("core.RoundMachine", "owesResult", false, Witness.DECIDED_PROCESSES_MUST_TELL));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource
     void the_run_is_decided_in_time(Witness witness) {

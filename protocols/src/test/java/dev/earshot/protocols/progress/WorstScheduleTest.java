@@ -134,6 +134,7 @@ class WorstScheduleTest {
                 .isEqualTo(Kind.BROKE_ASSUMPTION);
     }
 
+    @Tag("medium")
     @Test
     void an_algorithm_that_blocks_is_not_blamed_on_the_runtime() {
         Found found = search(setting("PbftView", 4), 40, 0, 30);

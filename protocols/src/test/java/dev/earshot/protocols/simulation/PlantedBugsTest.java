@@ -23,6 +23,7 @@ class PlantedBugsTest {
                 .isPresent();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(names = {"NEW_INCARNATION_IGNORES_ITS_BAR", "THERE_IS_ALWAYS_ROOM"})
     void the_assertions_of_the_member_catch_it_too(Plant plant) throws ReflectiveOperationException {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All clocks are right, and all machines stop again and again with frames on their way. The leader is p0. */
@@ -16,6 +17,7 @@ class SuspendsTest {
     private static final long STEP = 50;
     private static final long[] STOPS = {400, 3000, 12_000, 3_600_000};
 
+    @Tag("medium")
     @Test
     void a_new_key_counts_from_the_date_and_the_leader_goes_on() {
         for (int seed = 0; seed < 600; seed++) {

@@ -76,6 +76,7 @@ class SimulationTest {
         assertThat(pass(3400, 12_000).runsWith.get(Event.COMMAND_ANSWERED)).isEqualTo(12_000);
     }
 
+    @Tag("medium")
     @Test
     void a_seed_gives_the_same_run_with_a_trace_and_without() {
         for (long seed = 0; seed < 3 * Scenario.FULL; seed += Scenario.FULL) {

@@ -243,6 +243,7 @@ class GroupTest {
         return records;
     }
 
+    @Tag("medium")
     @Test
     void every_run_on_actors_conforms_whatever_the_algorithm_and_the_rule_for_catching_up() {
         List<RunRecord> records = new ArrayList<>();
@@ -561,6 +562,7 @@ class GroupTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void an_instance_in_which_code_does_not_do_the_same_again_fails_whichever_it_is() {
         Protocol<ToyCounting> honest = Protocol.of(() -> new ToyCounting(ToyCounting.Place.NOWHERE));
@@ -867,6 +869,7 @@ class GroupTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void more_instances_than_allowed_are_rejected() {
         try (Group<Integer, Integer> group =

@@ -13,6 +13,7 @@ import dev.earshot.specs.toy.ToyOneThirdRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +23,7 @@ class MemberActorTest {
     private static final Protocol<ToyOneThirdRule<Integer>> PROTOCOL =
             Protocol.of(() -> new ToyOneThirdRule<Integer>());
 
+    @Tag("medium")
     @Test
     void of_several_times_at_which_it_is_to_be_woken_only_the_last_is_looked_at() {
         Mailboxes<ToyOneThirdRule<Integer>> mailboxes = new Mailboxes<>(2, 100);

@@ -24,6 +24,7 @@ class OverloadTest {
     private static final Protocol<ToyLastVoting<Integer>> PROTOCOL = Protocol.of(() -> new ToyLastVoting<Integer>());
     private static final int INSTANCES = 2_000;
 
+    @Tag("medium")
     @Test
     void instances_decide_although_every_timer_has_always_expired() {
         assertThat(decided(MemberActor.TIMERS, 400)).isGreaterThan(INSTANCES * 3 / 4);

@@ -216,6 +216,7 @@ class ReplayTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_waiting_algorithm_runs_where_its_condition_holds_and_is_refused_where_it_does_not()
             throws InterruptedException {

@@ -32,6 +32,7 @@ class SoakTest {
     private static final int INSTANCES = 60;
     private static final int BOUND = 200;
 
+    @Tag("medium")
     @Test
     void every_proposal_comes_to_one_end_and_nothing_is_left_behind() {
         soak(0, GROUPS);

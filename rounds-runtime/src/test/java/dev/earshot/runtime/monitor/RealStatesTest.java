@@ -37,6 +37,7 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -269,6 +270,7 @@ class RealStatesTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource
     void the_watch_reports_what_occurred_and_nothing_else_in_a_trace_that_replays(Law law) {

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CatchUpTest {
@@ -71,6 +72,7 @@ class CatchUpTest {
         assertThat(group.get(2).results()).hasSize(64);
     }
 
+    @Tag("medium")
     @Test
     void a_gap_that_the_numbering_has_closed_is_still_learned_and_unused_ones_are_not_lost() {
         group = sharing(16_384, 1024);
@@ -144,6 +146,7 @@ class CatchUpTest {
         assertThat(group.lostAt(2)).hasToString("up to 1");
     }
 
+    @Tag("medium")
     @Test
     void a_silent_peer_that_can_decide_alone_is_not_outvoted_on_unused_numbers() {
         startWithoutAgreement();
@@ -251,6 +254,7 @@ class CatchUpTest {
         assertThat(resultsSent()).isEqualTo(10);
     }
 
+    @Tag("medium")
     @Test
     void unused_numbers_between_retained_results_are_not_lost() {
         group = sharing(32_768, 1024);
@@ -308,6 +312,7 @@ class CatchUpTest {
         return Machines.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true).parts().stream();
     }
 
+    @Tag("medium")
     @Test
     void after_overload_loss_and_crashes_each_decision_is_told_or_lost_and_all_members_go_on() {
         for (int seed = 0; seed < Integer.getInteger("seeds", 4); seed++) {

@@ -216,6 +216,7 @@ class MemberTest {
         assertThat(get(members.get(1).propose(2, "another"))).isEqualTo("kept");
     }
 
+    @Tag("medium")
     @Test
     void who_has_lost_its_journal_takes_no_part_where_it_may_have_voted() throws Exception {
         file("");
@@ -242,6 +243,7 @@ class MemberTest {
                         "p0 is admitted as a new process: it takes no part in instances up to 2, in which it may have voted");
     }
 
+    @Tag("medium")
     @Test
     void who_comes_when_all_others_have_forgotten_gives_the_instance_up() throws Exception {
         file("results = 64");
@@ -455,6 +457,7 @@ class MemberTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void two_stragglers_do_not_keep_each_other_in_what_the_majority_has_forgotten() throws Exception {
         file(5, "results = 64");
@@ -472,6 +475,7 @@ class MemberTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void members_that_are_full_of_different_instances_decide_them_all() throws Exception {
         file("most-instances = 2");
@@ -489,6 +493,7 @@ class MemberTest {
         assertThat(results).allSatisfy(it -> assertThat(get(it)).isIn("own", "joined"));
     }
 
+    @Tag("medium")
     @Test
     void an_instance_that_needs_a_member_who_is_barred_from_it_gives_way() throws Exception {
         file("most-instances = 1\njournal = none");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What conformance and the watched claims are there to find: machines that break one rule of the rounds. */
@@ -46,6 +47,7 @@ class BrokenRulesTest {
     private final Protocol<ToyLastVoting<Integer>> lastVoting = Protocol.of(() -> new ToyLastVoting<Integer>());
     private final Protocol<ToyUniformVoting<Integer>> uniform = Protocol.of(() -> new ToyUniformVoting<Integer>());
 
+    @Tag("medium")
     @Test
     void a_plain_machine_that_breaks_no_rule_conforms() {
         assertThat(misfits(oneThird, Fault.NONE)).isFalse();

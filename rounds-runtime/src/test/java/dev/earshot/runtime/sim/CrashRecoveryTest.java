@@ -213,6 +213,7 @@ class CrashRecoveryTest {
         conform(Protocol.of(ToyBenOr::new), seeds);
     }
 
+    @Tag("medium")
     @Test
     void runs_with_many_recoveries_are_runs_of_lock_step_and_decide() {
         conform(6);

@@ -173,6 +173,7 @@ class SimulatedConformanceTest {
         run(Protocol.of(() -> new ToyOneThirdRule<Integer>()), random -> random.nextInt(3), false);
     }
 
+    @Tag("medium")
     @Test
     void simulated_runs_of_a_coordinated_algorithm_conform_and_keep_its_claims() {
         run(Protocol.of(() -> new ToyLastVoting<Integer>()), random -> random.nextInt(3), false);
@@ -231,6 +232,7 @@ class SimulatedConformanceTest {
     }
 
     /** The text is that of every JDK: whoever changes what is drawn changes it, and says so. */
+    @Tag("medium")
     @Test
     void the_same_seeds_give_the_same_runs_on_every_machine() throws NoSuchAlgorithmException {
         assertThat(fingerprint()).isEqualTo("""
@@ -244,6 +246,7 @@ class SimulatedConformanceTest {
     }
 
     /** Release 0.5.0 gave this text, and it never changes. */
+    @Tag("medium")
     @Test
     void the_former_rules_give_the_runs_of_their_release() throws NoSuchAlgorithmException {
         rules = FormerRules::new;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -63,6 +64,7 @@ class TextFileTest {
                 .withMessage("'b' cannot be read: there is no such file");
     }
 
+    @Tag("medium")
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void a_device_without_an_end_and_a_pipe_without_a_writer_are_refused() throws Exception {

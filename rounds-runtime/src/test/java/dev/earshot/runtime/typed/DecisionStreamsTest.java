@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -108,6 +109,7 @@ class DecisionStreamsTest {
                         gap -> assertThat(List.of(gap.first(), gap.last())).containsExactly(first, last));
     }
 
+    @Tag("medium")
     @Test
     void a_backlog_beyond_the_retained_results_is_delivered_and_the_next_run_names_its_gap() {
         var stream = stalled(MemberBehavior.decisions(member));
@@ -167,6 +169,7 @@ class DecisionStreamsTest {
         expect(stream, 101, 101);
     }
 
+    @Tag("medium")
     @Test
     void back_pressure_begins_while_the_backlog_is_retained() {
         stalled(MemberBehavior.decisionsFrom(member, 1));

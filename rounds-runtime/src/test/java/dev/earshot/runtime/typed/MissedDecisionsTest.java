@@ -20,6 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -72,6 +73,7 @@ class MissedDecisionsTest {
                 .toCompletableFuture();
     }
 
+    @Tag("medium")
     @Test
     void a_gap_begins_at_the_lowest_instance_that_restarted_peers_have_forgotten() {
         miss(LongStream.rangeClosed(2, 200));
@@ -89,6 +91,7 @@ class MissedDecisionsTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void a_member_that_does_not_share_proposals_catches_up_for_its_reader() {
         builder = Members.voting();
@@ -105,6 +108,7 @@ class MissedDecisionsTest {
         assertThatThrownBy(read(3, 98)::join).hasMessageContaining("gap from instance 3 to 36:");
     }
 
+    @Tag("medium")
     @Test
     void numbers_that_nobody_has_used_are_no_gap() {
         members.put(2, kit.spawn(builder.disk(MemoryDisk::new).create("alone", 1, 0)));

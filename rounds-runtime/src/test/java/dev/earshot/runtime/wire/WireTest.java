@@ -94,6 +94,7 @@ class WireTest {
                 .containsExactly(new Frame.Input(2, 1, 5, VALUE));
     }
 
+    @Tag("medium")
     @Test
     void mutated_frames_are_refused_or_have_the_token_and_the_declared_types() {
         assertMutatedFrames(50_000);

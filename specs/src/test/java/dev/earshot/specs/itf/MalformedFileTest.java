@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.toy.ToyBenOr;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -168,6 +169,7 @@ class MalformedFileTest {
                 .hasMessageEndingWith(": the file ends in the middle of a value; it was cut off");
     }
 
+    @Tag("medium")
     @Test
     void damage_anywhere_is_either_refused_or_harmless() {
         String text = ItfWriter.write(tossing, Trace.execute(tossing, ItfTest.schedule()));

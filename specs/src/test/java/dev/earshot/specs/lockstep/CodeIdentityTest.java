@@ -145,6 +145,7 @@ class CodeIdentityTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_class_in_a_package_of_the_name_of_earshots_belongs_to_the_identity()
             throws IOException, ClassNotFoundException {

@@ -58,6 +58,7 @@ class SamplerTest {
                 Protocol.of(() -> new ToyFloodMin(1, 0)));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("right")
     void claims_of_a_right_algorithm_hold_and_all_it_says_is_reachable_is_reached(Protocol<?> protocol) {
@@ -120,6 +121,7 @@ class SamplerTest {
         assertThat(other).isNotEqualTo(first);
     }
 
+    @Tag("medium")
     @Test
     void a_waiting_algorithm_breaks_outside_its_assumption() {
         Protocol<ToyUniformVoting<Integer>> waiting = Protocol.of(() -> new ToyUniformVoting<Integer>());

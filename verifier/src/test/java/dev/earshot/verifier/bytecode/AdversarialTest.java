@@ -103,6 +103,7 @@ class AdversarialTest {
         return run.values()[0][protocol.fields().names().indexOf("x")];
     }
 
+    @Tag("medium")
     @Test
     void what_is_not_read_is_refused_with_its_reason() {
         String text = protocols().stream()

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A constant does not come from outside, whoever runs the code that computes it. */
+@Tag("medium")
 class CallbacksTest {
     private static final String PROTOCOL = """
         import dev.earshot.specs.*;

@@ -73,6 +73,7 @@ class CompilersTest {
         assertReadAlike(Compilers.external(javac.get(), sources(NAMES.toArray(String[]::new)), folder));
     }
 
+    @Tag("medium")
     @Test
     void classes_without_line_numbers_are_read_and_say_so() {
         Protocol<?> protocol = load(Compilers.javac(sources("Branches"), folder, "-g:none"), "Branches");

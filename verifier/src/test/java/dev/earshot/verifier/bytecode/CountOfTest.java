@@ -11,6 +11,7 @@ import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counting the messages that equal a value asks each of them, by an {@code equals} that may fail or be unusual. */
@@ -77,6 +78,7 @@ class CountOfTest {
                 .allSatisfy(each -> assertThat(each.condition().free()).isSubsetOf(round.process(), round.sender()));
     }
 
+    @Tag("medium")
     @Test
     void what_is_counted_is_what_the_code_counts() {
         Protocol<Counting> protocol = Protocol.of(Counting::new);

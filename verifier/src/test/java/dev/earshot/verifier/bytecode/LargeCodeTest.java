@@ -90,6 +90,7 @@ class LargeCodeTest {
         assertLinear("if (a == # || b == # + c && size > #) { c = #; return; }", 20);
     }
 
+    @Tag("medium")
     @Test
     void many_short_circuits_in_one_condition_stay_linear() {
         assertLinear(

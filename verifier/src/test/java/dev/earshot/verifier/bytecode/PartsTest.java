@@ -159,6 +159,7 @@ class PartsTest {
                 PARTS, Reader.create().read(PARTS).read().orElseThrow().model(), SEED, CASES);
     }
 
+    @Tag("medium")
     @Test
     void what_is_read_of_parts_is_what_the_code_does() {
         assertThat(Reader.create().read(PARTS).refusals()).isEmpty();

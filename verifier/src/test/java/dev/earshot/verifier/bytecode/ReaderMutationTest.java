@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reader that has one meaning wrong is found out by the validation, wherever it reads anything but what is right. */
+@Tag("medium")
 class ReaderMutationTest {
     private static final long SEED = 5;
 
@@ -66,7 +67,6 @@ class ReaderMutationTest {
                 right.protocol(), right.reading().read().orElseThrow().model(), SEED, FEW);
     }
 
-    @Tag("medium")
     @Test
     void readers_with_one_wrong_meaning_are_found_by_the_validation() {
         Map<String, ReaderMutants.Mutant> all = ReaderMutants.all();

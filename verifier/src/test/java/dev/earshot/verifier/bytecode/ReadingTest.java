@@ -41,6 +41,7 @@ class ReadingTest {
                 Protocol.of(() -> new Bounds(1, 2)));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource({"toys", "odd"})
     void what_is_read_is_what_the_code_does(Protocol<?> protocol) {

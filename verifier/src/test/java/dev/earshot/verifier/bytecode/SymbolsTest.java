@@ -13,6 +13,7 @@ import dev.earshot.verifier.validation.Validator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each part of the state has a symbol of its own, whatever the components of records are called. */
@@ -92,6 +93,7 @@ class SymbolsTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Tag("medium")
     @Test
     void components_of_all_names_are_read_as_they_are() {
         Protocol<Called> protocol = Protocol.of(Called::new);

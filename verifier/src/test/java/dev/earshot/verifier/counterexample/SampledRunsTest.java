@@ -184,6 +184,7 @@ class SampledRunsTest {
                 .isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void a_state_that_takes_forty_rounds_is_reached_and_the_run_is_shrunk() {
         Protocol<Counter> protocol =
@@ -205,6 +206,7 @@ class SampledRunsTest {
         assertThat(run.violation().orElseThrow().falsePart()).startsWith("Counter.init of p0 with input -1 threw");
     }
 
+    @Tag("medium")
     @Test
     void good_rounds_that_do_not_suffice_in_a_large_group_refute_the_termination() {
         Protocol<Lax> protocol = Protocol.of(() -> new Lax(99), spec -> {

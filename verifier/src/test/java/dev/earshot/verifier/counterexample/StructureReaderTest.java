@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("medium")
 class StructureReaderTest {
     private static Verification echo;
 
@@ -63,7 +64,6 @@ class StructureReaderTest {
         }
     }
 
-    @Tag("medium")
     @Test
     void coordinators_that_no_round_asks_for_are_not_written_into_runs() {
         Protocol<Counting> protocol = Protocol.of(

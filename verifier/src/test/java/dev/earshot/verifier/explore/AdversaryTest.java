@@ -87,6 +87,7 @@ class AdversaryTest {
                 .map(AdversaryTest::adversary);
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("adversaries")
     <P extends Adversary<?>> void every_search_finds_false_what_the_reference_finds_false(

@@ -61,6 +61,7 @@ class AnyOrderTest {
         return Protocol.of(() -> new Picker(when), Picker.input());
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("spaces")
     <P extends RoundProcess<?, ?>> void the_states_are_those_of_the_twin_with_senders_in_any_order(
@@ -80,6 +81,7 @@ class AnyOrderTest {
                 .isLessThan(done.search().tally().states().longValueExact());
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("spaces")
     void the_verdicts_are_those_of_runs(
@@ -105,6 +107,7 @@ class AnyOrderTest {
         return Stream.of(Picker.alike(), Picker.unlike(), Picker.afterUnlikePicks(), Picker.alikeInTheEnd());
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("specifications")
     void what_another_order_would_change_is_explored_in_the_order_of_runs(Specification<Picker> claims) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -230,6 +231,7 @@ class AuthorsCodeTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_condition_inside_another_that_throws_in_some_order_is_met() {
         Protocol<ThrowsInside> protocol = Protocol.of(ThrowsInside::new);

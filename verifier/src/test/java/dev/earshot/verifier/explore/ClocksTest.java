@@ -44,6 +44,7 @@ class ClocksTest {
                         + " and a later copy of every state showed no difference");
     }
 
+    @Tag("medium")
     @Test
     void the_states_of_many_numbered_rounds_are_those_of_all_rounds() {
         ExplorationOptions inOrder =
@@ -66,6 +67,7 @@ class ClocksTest {
         assertThat(found).isEqualTo(normalised);
     }
 
+    @Tag("medium")
     @Test
     void the_trial_notices_a_condition_of_any_good_round_that_tells_late_phases_apart() {
         assertThat(passesTrial(-1)).isTrue();

@@ -9,6 +9,7 @@ import dev.earshot.specs.toy.ToyUniformVoting;
 import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InductionTest {
@@ -122,6 +123,7 @@ class InductionTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_later_phase_stands_for_all_where_phases_are_clocks() {
         Induction kept = Explorer.induct(

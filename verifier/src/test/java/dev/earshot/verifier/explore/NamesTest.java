@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,6 +59,7 @@ class NamesTest {
                 spec -> spec.reachable("p0 alone has 0", g -> g.forAll(p -> (p.x == 0) == (p == g.at(captured)))));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("naming")
     void a_name_that_code_holds_names_a_process(Specification<Lower> claims) {

@@ -353,6 +353,7 @@ class PicksTest {
         assertThat(depths(done)).isNotEmpty().isEqualTo(ofReference(protocol));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("byOrder")
     void a_pick_that_matters_keeps_six_processes_apart(Protocol<?> protocol) {

@@ -33,6 +33,7 @@ class RandomCodeTest {
     private int broken;
     private int held;
 
+    @Tag("medium")
     @Test
     void what_the_twin_finds_false_of_random_code_every_search_finds_false() throws Exception {
         compare(0, 12);

@@ -175,6 +175,7 @@ class ReductionTest {
                         ExplorationOptions.of(3).withRounds(8)));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("toys")
     void verdicts_and_numbers_of_states_are_the_same_without_reductions(
@@ -191,6 +192,7 @@ class ReductionTest {
                 .isLessThan(plain.summary().tally().orbits());
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("toys")
     void threads_and_fingerprints_change_no_number(Protocol<?> protocol, ExplorationOptions options) {

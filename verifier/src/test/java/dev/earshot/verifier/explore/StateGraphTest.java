@@ -47,6 +47,7 @@ class StateGraphTest {
         assertThat(orbits.renamed()).isTrue();
     }
 
+    @Tag("medium")
     @Test
     void every_state_is_reached_by_a_transition_from_its_parent_a_round_earlier() {
         for (Protocol<?> protocol : List.<Protocol<?>>of(

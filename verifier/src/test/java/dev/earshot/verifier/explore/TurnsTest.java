@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TurnsTest {
@@ -58,6 +59,7 @@ class TurnsTest {
     private final Protocol<Follow> protocol =
             Protocol.of(() -> new Follow(), spec -> spec.property("one leads", g -> g.count(p -> p.led) < 2));
 
+    @Tag("medium")
     @Test
     void coordinators_that_take_turns_need_as_many_rounds_as_there_are_processes() {
         ExplorationOptions options =
@@ -76,6 +78,7 @@ class TurnsTest {
         assertThat(exploration.summary().tally().states()).isEqualTo(twin.size());
     }
 
+    @Tag("medium")
     @Test
     void every_choice_of_coordinators_reaches_what_turns_reach_and_more() {
         Exploration every = Explorer.explore(protocol, ExplorationOptions.of(3));

@@ -127,6 +127,7 @@ class TwinTest {
         return Arguments.of(name, protocol, options);
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("spaces")
     <P extends RoundProcess<?, ?>> void states_and_verdicts_are_those_of_the_twin(
@@ -160,6 +161,7 @@ class TwinTest {
                 .collect(Collectors.toSet());
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("spaces")
     <P extends RoundProcess<?, ?>> void transitions_are_those_of_the_twin(

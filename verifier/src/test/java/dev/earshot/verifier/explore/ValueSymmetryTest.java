@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Values are permuted only where nothing but their equality matters, whatever their type says. */
 class ValueSymmetryTest {
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(Follower.Unlike.class)
     void values_are_permuted_only_where_they_are_alike(Follower.Unlike unlike) {

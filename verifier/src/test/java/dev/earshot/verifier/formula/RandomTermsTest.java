@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simplification at birth against arithmetic and logic as Java does them. */
@@ -118,6 +119,7 @@ class RandomTermsTest {
         };
     }
 
+    @Tag("medium")
     @Test
     void a_term_has_the_value_of_what_it_was_built_from() {
         for (long seed = 0; seed < 1_000; seed++) {

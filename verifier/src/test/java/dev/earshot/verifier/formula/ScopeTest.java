@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Variables of one identity bound in each other, beside each other, and free beside where they are bound. */
@@ -84,11 +85,13 @@ class ScopeTest {
         assertThat(parts[0]).isGreaterThan(20_000);
     }
 
+    @Tag("medium")
     @Test
     void a_term_means_what_the_rules_of_scope_say() {
         assertThat(wrong((formula, random) -> formula)).isZero();
     }
 
+    @Tag("medium")
     @Test
     void a_substitution_changes_free_variables_only_and_is_not_captured() {
         assertThat(wrong((formula, random) -> {
@@ -105,6 +108,7 @@ class ScopeTest {
                 .isZero();
     }
 
+    @Tag("medium")
     @Test
     void functions_are_replaced_below_binders_of_what_they_are_applied_to() {
         assertThat(wrong((formula, random) -> {
@@ -137,6 +141,7 @@ class ScopeTest {
         return changed.build();
     }
 
+    @Tag("medium")
     @Test
     void a_rule_is_applied_below_binders() {
         assertThat(wrong((formula, random) -> new Formula(

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 
@@ -107,6 +108,7 @@ class ClaimTestsTest {
         assertThat(failed(run(Verification.of(Samples.holding()).tests()))).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void whatever_is_expected_or_selected_and_in_any_order_a_claim_that_does_not_hold_fails_some_test() {
         for (int seed = 0; seed < 400; seed++) {

@@ -69,6 +69,7 @@ class EarshotTest {
     }
     // endregion
 
+    @Tag("medium")
     @Test
     void a_protocol_is_proved_and_a_broken_copy_refuted_without_more_words() {
         // region assertion

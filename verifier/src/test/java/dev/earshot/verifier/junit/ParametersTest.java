@@ -15,6 +15,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests take a class as the command line does. */
@@ -91,6 +92,7 @@ class ParametersTest {
                 .assertProved();
     }
 
+    @Tag("medium")
     @Test
     void claims_of_an_interface_that_lose_to_those_of_a_superclass_are_refused() {
         assertThatThrownBy(() -> Earshot.verify(verifier::verify, Both.class))

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProgressionTest {
@@ -80,6 +81,7 @@ class ProgressionTest {
                 .containsOnly(0, 1);
     }
 
+    @Tag("medium")
     @Test
     void one_position_too_many_is_caught() {
         assertThat(refuting(it -> it.equals(n()) ? add(it, integer(1)) : it)).hasSizeGreaterThan(5);

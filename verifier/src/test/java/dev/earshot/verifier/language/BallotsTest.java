@@ -18,6 +18,7 @@ import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Inputs that are records, and counts that are added up. */
@@ -137,6 +138,7 @@ class BallotsTest {
                 .hasMessageEndingWith("an option holds None, which is no value");
     }
 
+    @Tag("medium")
     @Test
     void the_counts_of_all_constants_add_up_to_n() {
         assertThat(verdicts(spec -> {

@@ -111,12 +111,14 @@ class DerivedConstantsTest {
         return ToyBudget.verifier(10).verify(protocol).exitCode();
     }
 
+    @Tag("medium")
     @Test
     void a_constraint_on_a_constant_does_not_hide_its_overflow() {
         assertThat(exitCode(spec -> spec.constrain("small", p -> p.f >= 0 && p.limit <= 5_000_000)))
                 .isIn(1, 2);
     }
 
+    @Tag("medium")
     @Test
     void nor_does_what_is_given_of_it() {
         assertThat(exitCode(spec -> spec.given("small", g -> g.forAll(p -> p.f >= 0 && p.limit <= 5_000_000))))
@@ -130,6 +132,7 @@ class DerivedConstantsTest {
     }
 
     /** If it were read, it would guard the overflow, and be proved from the constraint. */
+    @Tag("medium")
     @Test
     void an_assertion_in_what_the_constructor_calls_is_refused() {
         assertThat(exitCode(
@@ -137,6 +140,7 @@ class DerivedConstantsTest {
                 .isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void a_check_in_what_the_constructor_calls_does_not_hide_the_overflow() {
         assertThat(exitCode(
@@ -144,6 +148,7 @@ class DerivedConstantsTest {
                 .isIn(1, 2);
     }
 
+    @Tag("medium")
     @Test
     void a_claim_may_read_the_constant() {
         assertThat(exitCode(spec -> {
@@ -167,6 +172,7 @@ class DerivedConstantsTest {
         assertThat(exitCode(() -> new Composed(0), 4)).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void one_that_the_parameters_do_not_give_is_refused() {
         assertThat(exitCode(() -> new Composed(1, 2), 3)).isEqualTo(3);

@@ -145,6 +145,7 @@ class DistinctTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void maps_of_values_with_an_equality_of_their_own_are_refused_with_advice_for_maps() {
         Protocol<Vague> protocol = Protocol.of(
@@ -159,6 +160,7 @@ class DistinctTest {
                         .contains("Near, which has an equals of its own; compare the entries of the maps one by one"));
     }
 
+    @Tag("medium")
     @Test
     void values_with_an_equality_of_their_own_are_not_read_and_are_explored_in_every_order() {
         Protocol<Vague> protocol = Protocol.of(
@@ -235,6 +237,7 @@ class DistinctTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void values_are_bounded_by_the_processes_that_one_has_not_heard_of_for_every_k() {
         assertThat(verdicts(Protocol.of(() -> new Greatest(2)))).contains("PROVED for all n with: k is positive k");

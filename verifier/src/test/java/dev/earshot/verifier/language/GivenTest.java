@@ -81,6 +81,7 @@ class GivenTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void proofs_are_about_runs_that_begin_as_given() {
         assertThat(verdicts(NOTHING)).contains("REFUTED n=2 all decide the same");
@@ -91,6 +92,7 @@ class GivenTest {
                         "PROVED for all n with: all begin with the same all decide the same");
     }
 
+    @Tag("medium")
     @Test
     void where_no_initial_state_is_as_given_nothing_is_proved() {
         assertThat(verdicts(IMPOSSIBLE))
@@ -98,6 +100,7 @@ class GivenTest {
                 .noneMatch(it -> it.startsWith("PROVED"));
     }
 
+    @Tag("medium")
     @Test
     void what_is_given_may_throw_of_some_inputs_and_then_definedness_is_left_open() {
         Protocol<Trusting> throwing = given(spec -> spec.given(

@@ -10,6 +10,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InitialCoinTest {
@@ -55,6 +56,7 @@ class InitialCoinTest {
                 "false: a round tosses what init did", g -> g.round() == 0 || g.none(p -> p.rank == 2 && !p.last));
     });
 
+    @Tag("medium")
     @Test
     void every_outcome_of_the_coins_of_init_is_an_initial_state() {
         Verdicts.areAsNamed(ranks, 2);

@@ -50,6 +50,7 @@ class LiarsTest {
         Verdicts.areAsNamed(protocol, 2);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("protocols")
     void the_states_are_those_of_the_reference_explorer(Protocol<Echo> protocol) {

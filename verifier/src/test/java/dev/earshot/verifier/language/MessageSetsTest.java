@@ -14,6 +14,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Algorithms that speak of parts of mailboxes and of sets in messages: the right ones are proved, the wrong ones refuted. */
@@ -179,6 +180,7 @@ class MessageSetsTest {
                 .containsExactly("REFUTED n=2 nobody is suspected who was heard by all");
     }
 
+    @Tag("medium")
     @Test
     void who_is_known_stays_known() {
         assertThat(verdicts(Protocol.of(() -> new Rumour(false)))).allMatch(it -> it.startsWith("PROVED"));
@@ -186,6 +188,7 @@ class MessageSetsTest {
                 .contains("REFUTED n=1 each knows itself", "REFUTED n=1 what is known is not forgotten");
     }
 
+    @Tag("medium")
     @Test
     void a_second_key_decides_for_all() {
         assertThat(verdicts(Protocol.of(() -> new Newest(false)))).allMatch(it -> it.startsWith("PROVED"));

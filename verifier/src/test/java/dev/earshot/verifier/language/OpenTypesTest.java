@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Types whose values are others than they seem to be. */
@@ -170,6 +171,7 @@ class OpenTypesTest {
                 .contains("the input: type java.math.BigDecimal (at Swap.from) cannot be kept");
     }
 
+    @Tag("medium")
     @Test
     void a_type_that_holds_itself_is_refused() {
         assertThat(refused(nobodyIsOdd(Chained::new))).contains("type Chain holds itself");

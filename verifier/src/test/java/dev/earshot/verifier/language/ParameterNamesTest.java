@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ParameterNamesTest {
@@ -58,6 +59,7 @@ class ParameterNamesTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_run_has_the_parameters_by_their_own_names_whatever_else_is_called_so() {
         Protocol<Clashing> protocol = Protocol.of(

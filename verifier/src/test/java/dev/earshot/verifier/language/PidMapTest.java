@@ -7,6 +7,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PidMapTest {
@@ -28,6 +29,7 @@ class PidMapTest {
                         q -> p.told.get(q.id()).isEmpty() == q.told.get(p.id()).isEmpty())));
     });
 
+    @Tag("medium")
     @Test
     void maps_are_read_entry_by_entry() {
         Verdicts.areAsNamed(echo, 2);

@@ -11,6 +11,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReachedTest {
@@ -46,6 +47,7 @@ class ReachedTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void what_takes_two_rounds_to_reach_is_reached_and_what_never_comes_is_not() {
         Protocol<Suspecting> protocol = Protocol.of(Suspecting::new, spec -> {

@@ -132,6 +132,7 @@ class RecordConstructorsTest {
                 .contains("plain is as the constructor of Window makes it", "ordered", "positive", "all ordered");
     }
 
+    @Tag("medium")
     @Test
     void what_a_constructor_does_not_ensure_is_refuted() {
         Verdicts.refutation(
@@ -141,6 +142,7 @@ class RecordConstructorsTest {
                 "narrow");
     }
 
+    @Tag("medium")
     @Test
     void nothing_rests_on_a_constructor_that_changes_its_own_results() {
         Protocol<?> negating =
@@ -151,6 +153,7 @@ class RecordConstructorsTest {
         assertThat(verified(negating).claims()).noneMatch(claim -> claim.verdict() instanceof Verdict.Proved);
     }
 
+    @Tag("medium")
     @Test
     void an_input_that_no_constructor_makes_refutes_nothing() {
         Report report = verified(Protocol.of(

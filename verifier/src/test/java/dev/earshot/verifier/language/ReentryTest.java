@@ -11,6 +11,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.classes.Refusal;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReentryTest {
@@ -69,6 +70,7 @@ class ReentryTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void a_method_is_entered_again_with_another_lambda_or_another_record() {
         Verdicts.areAsNamed(
@@ -89,6 +91,7 @@ class ReentryTest {
                 2);
     }
 
+    @Tag("medium")
     @Test
     void a_call_goes_through_the_bridge_of_a_covariant_return_type() {
         Verdicts.areAsNamed(

@@ -18,9 +18,11 @@ import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RingTest {
+    @Tag("medium")
     @Test
     void a_proof_knows_the_ring_and_no_more() {
         Verdicts.areAsNamed(
@@ -103,6 +105,7 @@ class RingTest {
                 .startsWith("nothing broken was found, but a round leads to at=3, from which no round was tried");
     }
 
+    @Tag("medium")
     @Test
     void an_overflow_that_depends_on_a_neighbour_is_left_open() {
         Protocol<?> ring = still(spec -> spec.property("small", g -> g.forAll(p -> g.at(p.left()).at + 1 > 0)));

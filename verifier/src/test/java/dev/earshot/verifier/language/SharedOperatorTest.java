@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ToyBudget;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SharedOperatorTest {
@@ -51,6 +52,7 @@ class SharedOperatorTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_long_is_not_taken_for_an_int_because_another_branch_computes_it_as_one() {
         Protocol<Widths> protocol =

@@ -7,6 +7,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sampler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Assumptions and claims that speak of some rounds of a phase. */
@@ -21,6 +22,7 @@ class SingleRoundsTest {
                 .after(Echo.Count.class);
     });
 
+    @Tag("medium")
     @Test
     void nothing_is_assumed_or_claimed_of_the_other_rounds() {
         Verdicts.areAsNamed(counting, 2);

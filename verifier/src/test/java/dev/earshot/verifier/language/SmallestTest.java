@@ -17,6 +17,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The k-th smallest message. */
@@ -102,6 +103,7 @@ class SmallestTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void what_is_left_after_trimming_is_no_outlier() {
         Protocol<Trimming> protocol = Protocol.of(() -> new Trimming(1), claims(0));
@@ -111,6 +113,7 @@ class SmallestTest {
         assertThat(Explorer.explore(protocol, ExplorationOptions.of(4))).isInstanceOf(Exploration.Holds.class);
     }
 
+    @Tag("medium")
     @Test
     void the_one_before_may_be_an_outlier() {
         assertThat(verdicts(Protocol.of(() -> new Early(1), claims(1)))).contains("REFUTED n=3 not low");
@@ -122,6 +125,7 @@ class SmallestTest {
                 .contains("REFUTED n=1 every operation is defined");
     }
 
+    @Tag("medium")
     @Test
     void any_number_is_read_as_a_rank() {
         Protocol<Tangled> protocol = Protocol.of(() -> new Tangled(0), claims(0));

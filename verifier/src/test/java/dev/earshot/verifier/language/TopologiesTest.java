@@ -48,6 +48,7 @@ class TopologiesTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void on_a_ring_a_value_moves_by_one_place() {
         Verdicts.areAsNamed(
@@ -65,6 +66,7 @@ class TopologiesTest {
                 4);
     }
 
+    @Tag("medium")
     @Test
     void in_a_star_a_value_goes_through_the_coordinator() {
         Verdicts.areAsNamed(

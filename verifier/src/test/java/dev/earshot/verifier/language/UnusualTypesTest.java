@@ -15,6 +15,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Types without values, without a largest size, or with values beyond those of the logic's structures. */
@@ -115,6 +116,7 @@ class UnusualTypesTest {
         assertThat(refusals(Huge::new)).contains("field kept: a value with more than 1000 parts");
     }
 
+    @Tag("medium")
     @Test
     void a_run_with_an_integer_beyond_long_refutes() {
         Protocol<Growing> protocol = Protocol.of(

@@ -11,9 +11,11 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.search.Restored;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A report prints a lemma's name as proved, so the name must not read as another claim. */
+@Tag("medium")
 class LemmaNamesTest {
     static final class Shadows extends DecidingProcess<Integer, Integer> {
         record Slot(boolean isEmpty, boolean isPresent) {}

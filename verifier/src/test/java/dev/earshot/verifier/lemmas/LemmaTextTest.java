@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LemmaTextTest {
@@ -115,6 +116,7 @@ class LemmaTextTest {
         assertThat(read.invariants()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void a_damaged_character_costs_at_most_two_lines() throws IOException {
         String text = frozen();

@@ -114,6 +114,7 @@ class EarlyClosingTest {
                 arguments(Polls.of(Polls.Inheriting::new), List.of("Gather n=3")));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{index}: {1}")
     @MethodSource("polls")
     void the_warnings_are_those_of_all_runs_of_small_groups(Protocol<? extends Poll> poll, List<String> expected) {
@@ -129,6 +130,7 @@ class EarlyClosingTest {
         assertThat(liveness.unchecked()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void a_round_that_is_not_good_may_still_reach_its_goal() {
         Liveness right = ofAlarm(OnAlarm::new);
@@ -162,6 +164,7 @@ class EarlyClosingTest {
                 .satisfies(it -> assertThat(it.text()).contains("misses \"uniform\", and its inferred goal is false"));
     }
 
+    @Tag("medium")
     @Test
     void a_round_does_not_close_before_what_is_enforced_holds() {
         Liveness liveness = liveness(Protocol.of(Polls.OneShort::new, spec -> {
@@ -174,6 +177,7 @@ class EarlyClosingTest {
         assertThat(liveness.unchecked()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void a_warning_is_at_the_line_of_enough_or_else_of_the_round() throws IOException {
         List<String> lines = Files.readAllLines(Path.of("src/test/java/dev/earshot/verifier/liveness/Polls.java"));
@@ -194,6 +198,7 @@ class EarlyClosingTest {
         assertThat(Accounting.liveness(report)).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void what_fails_only_in_large_groups_is_said_to_be_unchecked() {
         Liveness liveness = liveness(Polls.hastyAmongMany());
@@ -206,6 +211,7 @@ class EarlyClosingTest {
                 .endsWith("neither a proof nor a small case was found within the budget");
     }
 
+    @Tag("medium")
     @Test
     void the_findings_are_stored_and_are_the_same_with_the_cache(@TempDir Path folder) throws IOException {
         Verifier verifier = new Verifier(ToyBudget.options(), Progress.none(), Reader.create(), ProofStore.in(folder));
@@ -235,6 +241,7 @@ class EarlyClosingTest {
                 .contains(findings);
     }
 
+    @Tag("medium")
     @Test
     void a_test_prints_the_warning_and_passes() {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

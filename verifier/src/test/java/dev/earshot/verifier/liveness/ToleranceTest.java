@@ -14,6 +14,7 @@ import dev.earshot.verifier.liveness.Polls.Poll;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -46,6 +47,7 @@ class ToleranceTest {
                 row(Polls.of(Polls.Fixed::new), "none", n -> 0));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{index}: {1}")
     @MethodSource("quorums")
     void the_number_of_crashes_is_that_of_all_runs_of_small_groups(
@@ -56,18 +58,21 @@ class ToleranceTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_coordinator_that_takes_turns_must_be_live_once() {
         assertThat(liveness(Polls.patient()).text())
                 .isEqualTo(GOOD + "tolerate fewer than n/3 crashes, in a phase whose coordinator is live");
     }
 
+    @Tag("medium")
     @Test
     void a_fixed_coordinator_must_stay_live() {
         assertThat(liveness(Polls.of(Polls.Fixed::new)).conditions())
                 .containsExactly("coord(0) is live", "more than n/2 processes are live");
     }
 
+    @Tag("medium")
     @Test
     void a_quorum_that_is_a_parameter_is_a_condition() {
         Liveness liveness = liveness(Protocol.of(() -> new Polls.Chosen(2), spec -> {
@@ -79,6 +84,7 @@ class ToleranceTest {
         assertThat(liveness.conditions()).containsExactly("at least q processes are live");
     }
 
+    @Tag("medium")
     @Test
     void what_the_rounds_wait_for_counts_although_no_good_round_asks_for_it() {
         Liveness liveness = liveness(Protocol.of(Polls.Alone::new, spec -> {
@@ -90,6 +96,7 @@ class ToleranceTest {
         assertThat(liveness.crashes()).contains("fewer than n/4");
     }
 
+    @Tag("medium")
     @Test
     void a_condition_that_no_number_of_crashes_expresses_is_printed() {
         Liveness liveness = liveness(Protocol.of(
@@ -107,6 +114,7 @@ class ToleranceTest {
         assertThat(liveness.conditions()).containsExactly("(live(coord(0)) || live(coord(1))) holds");
     }
 
+    @Tag("medium")
     @Test
     void the_state_in_which_the_good_rounds_start_is_named() {
         Liveness liveness = liveness(Protocol.of(

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is used of counts of messages that may be altered is true of whatever arrives. */
@@ -59,6 +60,7 @@ class ArrivalsTest {
         return fact.label().startsWith("altered messages");
     }
 
+    @Tag("medium")
     @Test
     void altered_messages_mislead_who_counts_by_their_number_at_most() {
         for (RoundRelation round : rounds()) {

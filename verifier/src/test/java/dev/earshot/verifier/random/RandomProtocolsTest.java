@@ -126,6 +126,7 @@ class RandomProtocolsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_verifier_that_forgets_message_loss_is_caught() throws Exception {
         Engines faulty = new Engines() {

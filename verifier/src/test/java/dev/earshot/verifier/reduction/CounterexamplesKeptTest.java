@@ -183,6 +183,7 @@ class CounterexamplesKeptTest {
         return formulas;
     }
 
+    @Tag("medium")
     @Test
     void one_of_the_leaves_is_false_too() {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -193,6 +194,7 @@ class CounterexamplesKeptTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void one_process_for_all_that_exist_is_caught() {
         assertThat(missed((trial, tasks) -> trial.fails(tasks, CounterexamplesKeptTest::confused)))

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -137,6 +138,7 @@ class MailboxAxiomsTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("operators")
     void every_result_of_the_mailbox_satisfies_the_axioms(Kind kind, Sort sort) {

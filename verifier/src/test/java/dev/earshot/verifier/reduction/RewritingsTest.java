@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -174,6 +175,7 @@ class RewritingsTest {
                 }));
     }
 
+    @Tag("medium")
     @Test
     void names_stand_for_what_defines_them() {
         int[] named = new int[1];

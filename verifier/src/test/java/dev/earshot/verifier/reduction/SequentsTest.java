@@ -32,6 +32,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -367,6 +368,7 @@ class SequentsTest {
         return found.get(0);
     }
 
+    @Tag("medium")
     @Test
     void records_options_enumerations_and_divisions_are_taken_out() {
         Set<Sort> sorts = new HashSet<>();
@@ -380,6 +382,7 @@ class SequentsTest {
         assertThat(sorts).containsExactlyInAnyOrder(Sort.BOOL, Sort.INT, Sort.PID, Shadowed.V);
     }
 
+    @Tag("medium")
     @Test
     void options_compared_by_their_values_only_are_caught() {
         assertThat(wrong(SequentsTest::withRecords, (sequent, structure) -> {

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The axioms of sets against their meaning: random concrete sets, sizes by counting, witnesses by search. */
@@ -93,6 +94,7 @@ class SetAxiomsTest {
         return builder.build();
     }
 
+    @Tag("medium")
     @Test
     void every_axiom_of_all_sets_holds_of_random_sets() {
         List<Clause> axioms = SetAxioms.ofAllSets(Encoding.RICH);

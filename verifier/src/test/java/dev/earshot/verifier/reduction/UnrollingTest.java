@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random steps say the same of a run as of the moments that they are about. */
@@ -92,6 +93,7 @@ class UnrollingTest {
         return wrong;
     }
 
+    @Tag("medium")
     @Test
     void several_rounds_in_a_row_are_each_about_their_own_moments() {
         assertThat(wrongSteps(UnaryOperator.identity())).isZero();

@@ -132,6 +132,7 @@ class CausesTest {
             """);
     }
 
+    @Tag("medium")
     @Test
     void a_diagnosis_is_told_before_the_next_step() {
         Example state = new Example(Example.Source.MODEL, "a state with n=1", List.of(Map.of("term", "7")));

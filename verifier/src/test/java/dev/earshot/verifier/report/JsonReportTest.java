@@ -64,6 +64,7 @@ class JsonReportTest {
         assertThat(trace.at("/violation/claim").asText()).isEqualTo("agreement");
     }
 
+    @Tag("medium")
     @Test
     void a_step_tells_the_state_it_starts_from() {
         JsonNode trace = tree(Samples.failing()).at("/reports/0/claims/0/verdict/trace");

@@ -9,6 +9,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class SarifReportTest {
         return Schemas.tree(Reports.of(List.of(reports)).render(Format.SARIF));
     }
 
+    @Tag("medium")
     @Test
     void every_report_is_as_the_schema_of_oasis_says() {
         assertThat(List.of(

@@ -8,11 +8,13 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.liveness.Polls;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each format tells what good rounds need, and warns of a round that closes too early. */
+@Tag("medium")
 @NullMarked
 class WarningsTest {
     private static final String WARNING = "enough() of round Ask can close it too early: with n=3";

@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResolutionTest {
@@ -43,6 +44,7 @@ class ResolutionTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void calls_on_random_hierarchies_run_the_methods_that_the_virtual_machine_runs() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -73,6 +75,7 @@ class ResolutionTest {
         assertThat(compared).isGreaterThan(2_000);
     }
 
+    @Tag("medium")
     @Test
     void calls_of_superclasses_run_the_methods_that_the_virtual_machine_runs() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -100,6 +103,7 @@ class ResolutionTest {
         assertThat(compared).isGreaterThan(1_000);
     }
 
+    @Tag("medium")
     @Test
     void fields_of_random_hierarchies_are_those_that_the_virtual_machine_reads() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -16,6 +16,7 @@ import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A claim may have the name of an invariant that is found. */
@@ -46,6 +47,7 @@ class FoundNamesTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void what_is_found_gives_way_to_claims_whether_or_not_they_are_asked_for() {
         assertThat(found(spec -> {}, Set.of())).hasSize(2).allSatisfy(name -> {

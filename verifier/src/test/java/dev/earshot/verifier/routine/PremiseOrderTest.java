@@ -34,6 +34,7 @@ import dev.earshot.verifier.variation.Lateness;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No premise assumes the absence of the fault that it is to rule out, and executed steps catch one that does. */
@@ -110,6 +111,7 @@ class PremiseOrderTest {
                 .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
     }
 
+    @Tag("medium")
     @Test
     void a_given_is_not_simplified_by_what_holds_only_without_an_overflow() {
         assertThat(isProved(TICKET)).isFalse();
@@ -150,6 +152,7 @@ class PremiseOrderTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void the_range_of_what_arrives_says_nothing_of_what_is_sent() {
         Protocol<Tripled> protocol = Protocol.of(
@@ -183,6 +186,7 @@ class PremiseOrderTest {
                         .toList());
     }
 
+    @Tag("medium")
     @Test
     void true_premises_pass() {
         assertThat(steps(TICKET, Origin.INIT, (system, sequent) -> sequent)).isEqualTo(200);

@@ -195,6 +195,7 @@ class RoutineInvariantsTest {
                 .isTrue();
     }
 
+    @Tag("medium")
     @Test
     void the_arithmetic_of_a_step_claim_gets_its_bounds_too() {
         Protocol<Silences> protocol = Protocol.of(

@@ -59,6 +59,7 @@ class PremisesTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void coordinators_that_break_a_constraint_refute_nothing() {
         Protocol<Echo> protocol = twoCoordinators();
@@ -126,6 +127,7 @@ class PremisesTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void waiting_among_liars_implies_an_assumption_given_the_limit_on_lies() {
         Protocol<Echo> protocol = waitingAmongLiars(1);

@@ -130,6 +130,7 @@ class VerdictScopeTest {
         assertThat(claim(alike, "all stay raised").scope().of(Kind.FIRST_LIARS)).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void nor_in_a_proof_whose_claim_names_a_process() {
         Report report = verified(Protocol.of(() -> new Echo(0), spec -> {

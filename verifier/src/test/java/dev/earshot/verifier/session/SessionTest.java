@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SessionTest {
@@ -151,6 +152,7 @@ class SessionTest {
         assertThat(refuted).isBetween(2, obligations.size() - 2);
     }
 
+    @Tag("medium")
     @Test
     void what_holds_without_the_invariants_that_do_not_is_found_and_known_from_then_on() {
         Set<String> claims;

@@ -116,6 +116,7 @@ class BrokenProtocolsTest {
         a_run_breaks_the_claim(toy, smallest, n, rounds);
     }
 
+    @Tag("medium")
     @Test
     void correct_protocols_have_no_such_run() {
         Prover prover = new Prover(SETTINGS);

@@ -36,9 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
+@Tag("medium")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertificateTest {
     private static final Prover PROVER = new Prover(Settings.USUAL);

@@ -129,6 +129,7 @@ class FlatteningTest {
     }
 
     /** Such comparisons are written without the quotient. */
+    @Tag("medium")
     @Test
     void a_comparison_with_a_quotient_is_the_one_of_java() {
         assertQuotients(2, 3);

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One hard search of small groups does not hold up a verification. */
@@ -18,6 +19,7 @@ class HardSearchTest {
     private static final int N = 12;
     private static final long UNITS = 200_000;
 
+    @Tag("medium")
     @Test
     void valid_goals_that_are_too_hard_use_less_than_one_budget_and_a_false_one_is_still_refuted() {
         Settings settings = new Settings(Settings.USUAL.attempts(), new Effort(UNITS, UNITS), N, N, N);

@@ -47,6 +47,7 @@ class ProverTest {
                 Arguments.of(new KernelFloodMin("FloodMin, kernels"), 17, 900_000));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("quick")
     void correct_protocols_are_proved_for_all_n(Toy toy, int count, long effort) {
@@ -87,6 +88,7 @@ class ProverTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("quick")
     void the_premises_of_every_obligation_are_satisfiable(Toy toy, int count, long effort) {

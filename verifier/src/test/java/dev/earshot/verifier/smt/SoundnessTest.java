@@ -202,6 +202,7 @@ class SoundnessTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_cancelled_prover_answers_unknown() {
         Prover prover = new Prover(Settings.USUAL);

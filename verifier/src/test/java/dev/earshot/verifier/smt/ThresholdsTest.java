@@ -50,6 +50,7 @@ class ThresholdsTest {
         assertThat(proved).isGreaterThan(seeds / 5);
     }
 
+    @Tag("medium")
     @Test
     void the_tier_for_quorums_proves_no_bound_that_is_wrong_by_one() {
         for (long seed = 0; seed < 10; seed++) {

@@ -145,6 +145,7 @@ class ProofStoreTest {
                 .isPositive();
     }
 
+    @Tag("medium")
     @Test
     void another_name_is_the_same_claim_and_another_digit_is_not() {
         verify(spec -> spec.invariant("small", g -> g.forAll(p -> p.x < 5 || p.x > 4)));
@@ -206,6 +207,7 @@ class ProofStoreTest {
         assertThat(proof(wrong)).doesNotExist();
     }
 
+    @Tag("medium")
     @Test
     void a_cancelled_verification_stores_nothing_and_proves_nothing() {
         ProofStore store = ProofStore.inMemory();
@@ -312,6 +314,7 @@ class ProofStoreTest {
                         "UNKNOWN, rests on \"nobody owes\"", "REFUTED n=5", "UNKNOWN, rests on \"nobody owes\"");
     }
 
+    @Tag("medium")
     @Test
     void a_folder_that_cannot_be_used_costs_the_proof_and_nothing_else() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "no folder");

@@ -72,6 +72,7 @@ class SimplifyingTest {
         assertThat(outcome.changed()).isGreaterThan(SEEDS / 20);
     }
 
+    @Tag("medium")
     @Test
     void simplifying_by_what_holds_around_keeps_values() {
         Outcome outcome = outcome(term -> Contextual.simplify(term, SimplifyingTest::flagged));
@@ -112,6 +113,7 @@ class SimplifyingTest {
         assertThat(Contextual.simplify(all, SimplifyingTest::flagged)).isSameAs(all);
     }
 
+    @Tag("medium")
     @Test
     void a_simplification_that_takes_the_variable_inside_for_the_one_outside_is_caught() {
         assertThat(outcome(term -> Rewriting.rewrite(term, SimplifyingTest::confused))

@@ -205,6 +205,7 @@ class BudgetsTest {
         assertThat(report.notes()).noneMatch(note -> note.startsWith("the bounded check"));
     }
 
+    @Tag("medium")
     @Test
     void a_round_with_few_cases_and_a_stored_list_still_meets_a_large_group() {
         RoundSystem idle = read(Work.IDLE);

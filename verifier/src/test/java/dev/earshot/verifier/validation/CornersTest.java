@@ -64,6 +64,7 @@ class CornersTest {
         assertThat(corners).isEqualTo(19);
     }
 
+    @Tag("medium")
     @Test
     void ends_of_types_and_powers_of_two_are_drawn_where_nothing_mentions_them() {
         RoundSystem system = Reader.create().read(CORNERS).read().orElseThrow().model();

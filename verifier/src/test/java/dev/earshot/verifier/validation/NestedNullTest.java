@@ -11,6 +11,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A random case must have no null where the reader knows of none, or the code throws where no run does. */
@@ -62,6 +63,7 @@ class NestedNullTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_constructor_that_clears_a_reference_is_no_error_of_the_reader() {
         Report report = ToyBudget.verifier(200)

@@ -168,6 +168,7 @@ class LatenessTest {
                 .containsExactly("Echo", Optional.empty(), List.of("risen only grows"));
     }
 
+    @Tag("medium")
     @Test
     void what_holds_only_of_messages_in_time_is_not_proved() {
         List<StateClaim<Echoing>> claims =
@@ -192,6 +193,7 @@ class LatenessTest {
         assertThat(found.get(0).obstacle()).contains("no proof of \"initially: it\"");
     }
 
+    @Tag("medium")
     @Test
     void a_round_may_be_late_while_another_must_be_in_time() {
         List<OfRound> found = late(TwiceStamped::new, spec -> spec.invariant("it", g -> g.none(p -> p.isAgain)));
@@ -387,6 +389,7 @@ class LatenessTest {
                         "executed 600 random runs of 6 phases with late messages as well, n=2,3,4: none breaks what is proved");
     }
 
+    @Tag("medium")
     @Test
     void what_was_never_executed_is_told() {
         Protocol<Echoing> huge = Protocol.of(Echoing::new, spec -> {

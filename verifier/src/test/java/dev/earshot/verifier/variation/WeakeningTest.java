@@ -61,6 +61,7 @@ class WeakeningTest {
         return new Weakening<>(protocol, Set.of("agree"), verifier).all();
     }
 
+    @Tag("medium")
     @Test
     void a_majority_is_more_than_is_needed_where_no_split_is_enough() {
         Weakened found = weakened(spec -> {
@@ -122,6 +123,7 @@ class WeakeningTest {
                         "the proof rests on \"alike\", which a run among 2 breaks; no run was found against the claims that count");
     }
 
+    @Tag("medium")
     @Test
     void an_assumption_that_is_refused_is_not_called_needless() {
         Weakened found = weakened(spec -> {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TransactionsTest {
@@ -30,6 +31,7 @@ class TransactionsTest {
         assertThat(wire.ask("MULTI", "DEL d", "GET", "EXEC", "GET d")).endsWith(ABORTED, "$2 90");
     }
 
+    @Tag("medium")
     @Test
     void a_watch_sees_each_change_at_another_member_even_if_it_is_taken_back() throws IOException {
         Wire wire = served.connect(1);

@@ -111,6 +111,7 @@ class TasksTest {
         assertThat(view(2).at("/round/pairs").findValuesAsText("fate")).startsWith("silent", "silent", "delivered");
     }
 
+    @Tag("medium")
     @Test
     void the_chosen_coin_falls() throws IOException {
         create("protocol=BenOr&n=4");

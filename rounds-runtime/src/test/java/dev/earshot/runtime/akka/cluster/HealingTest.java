@@ -120,6 +120,7 @@ class HealingTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_member_that_was_stopped_for_longer_than_akka_remembers_is_heard_again() throws IOException {
         prepare(false);

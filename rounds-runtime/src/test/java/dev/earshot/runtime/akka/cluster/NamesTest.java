@@ -28,6 +28,7 @@ class NamesTest {
         inOwnJvm("moving");
     }
 
+    @Tag("medium")
     @Test
     void a_name_for_loopback_is_refused_if_a_peer_is_on_another_machine() throws Exception {
         inOwnJvm("loopback");

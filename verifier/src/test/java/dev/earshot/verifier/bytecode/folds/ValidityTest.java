@@ -12,6 +12,7 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The decision procedure against the evaluation of all small assignments. */
@@ -19,6 +20,7 @@ class ValidityTest {
     private static final List<Var> NUMBERS =
             List.of(Var.fresh("a", Sort.INT), Var.fresh("b", Sort.INT), Var.fresh("c", Sort.INT));
 
+    @Tag("medium")
     @Test
     void what_is_proved_is_true_of_all_small_numbers() {
         int proved = 0;

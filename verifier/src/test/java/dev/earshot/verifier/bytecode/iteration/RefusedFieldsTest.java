@@ -10,6 +10,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RefusedFieldsTest {
@@ -48,6 +49,7 @@ class RefusedFieldsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_refused_field_hides_no_other_refusal() {
         assertThat(Reader.create().read(Protocol.of(Three::new)).refusals())

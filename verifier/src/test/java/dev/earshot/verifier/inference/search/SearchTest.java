@@ -100,6 +100,7 @@ class SearchTest {
         spec.property("safe", g -> g.forAll(p -> !p.done || p.heard));
     }
 
+    @Tag("medium")
     @Test
     void a_property_becomes_an_invariant_with_the_same_effort_each_time() {
         Search.Found found = search(SearchTest::safety, Search.EFFORT);

@@ -16,6 +16,7 @@ import dev.earshot.verifier.smt.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SuggestionsTest {
@@ -76,6 +77,7 @@ class SuggestionsTest {
                 .isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void nothing_is_given_for_a_claim_that_is_false_only_in_long_runs() {
         assertThat(suggested(g -> g.phase() < 35 || g.forAll(p -> !p.done), Suggestions.EFFORT))
