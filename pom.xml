@@ -50,10 +50,14 @@
     <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
     <!-- "exports" would warn of each nullness annotation; ApiTest checks what signatures reach -->
     <lint>-Xlint:all,-processing,-exports,-missing-explicit-ctor</lint>
+    <!-- Surefire's JVMs for a module; a second one would spend most of the quick tests on warming up -->
+    <forkCount>1</forkCount>
     <test.jvm.args/>
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- for modules whose tests compute for minutes: the optimising compiler, for the hottest code only and with little inlining -->
     <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
+    <!-- for verifier and protocols, whose quick tests end before the optimising compiler pays -->
+    <test.compiler.proofs>-XX:TieredStopAtLevel=1</test.compiler.proofs>
     <!-- the phase in which the archive is made and tested; the profiles archive, medium and release set it -->
     <archive.phase>none</archive.phase>
     <!-- the phase in which a module's jars, sources and Javadoc go to target/repository; none for what is not published -->
@@ -98,7 +102,6 @@
           <version>3.6.1</version>
           <configuration>
             <!-- most tests are short and have one thread: the optimising compiler would take a core and give little back -->
-            <forkCount>2</forkCount>
             <argLine>${test.compiler} -XX:+UseSerialGC ${test.jvm.args}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -286,6 +289,8 @@
       <activation><property><name>env.EARSHOT_MEDIUM_TESTS</name></property></activation>
       <properties>
         <test.groups.excluded>heavy,catalogue,slow</test.groups.excluded>
+        <forkCount>2</forkCount>
+        <test.compiler.proofs>${test.compiler.long}</test.compiler.proofs>
         <archive.phase>package</archive.phase>
       </properties>
     </profile>
@@ -295,7 +300,9 @@
       <properties>
         <test.groups.excluded/>
         <earshot.test.full>true</earshot.test.full>
+        <forkCount>2</forkCount>
         <test.compiler>${test.compiler.long}</test.compiler>
+        <test.compiler.proofs>${test.compiler.long}</test.compiler.proofs>
       </properties>
     </profile>
   </profiles>

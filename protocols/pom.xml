@@ -12,7 +12,7 @@
   <description>Algorithms of the Heard-Of model, each with its specification.</description>
 
   <properties>
-    <test.compiler>${test.compiler.long}</test.compiler>
+    <test.compiler>${test.compiler.proofs}</test.compiler>
     <!-- with the tag catalogue, the proofs take longest; begun late, they leave the other JVM idle -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>

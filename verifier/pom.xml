@@ -12,7 +12,7 @@
   <description>Makes claims certain: reads algorithms from bytecode, proves their claims for every n, refutes and explores for small n.</description>
 
   <properties>
-    <test.compiler>${test.compiler.long}</test.compiler>
+    <test.compiler>${test.compiler.proofs}</test.compiler>
   </properties>
 
   <dependencies>
