@@ -12,7 +12,8 @@ import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A group and members in an application's actor systems, beside the stand-alone ones. The two alternate in one JVM.
+ * Measures a group and members in an application's actor systems, beside the stand-alone ones. The two alternate in one
+ * JVM.
  *
  * <p>Arguments: seconds for each side of a row (1.5), and what to measure (group,members,journals,defaults).
  */

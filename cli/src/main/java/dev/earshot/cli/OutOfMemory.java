@@ -2,7 +2,10 @@ package dev.earshot.cli;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Running out of memory. It means that a job is too large for this JVM, and is reported as bad input. */
+/**
+ * Recognises and reports that the JVM has run out of memory. It means that a job is too large for this JVM, and is
+ * reported as bad input.
+ */
 @NullMarked
 final class OutOfMemory {
     /** Causes can form a cycle. */

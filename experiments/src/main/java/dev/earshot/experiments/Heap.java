@@ -3,7 +3,7 @@ package dev.earshot.experiments;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** What takes memory in proportion to a number in a setting, at the least, to refuse what cannot start. */
+/** Lower bounds on the heap that a setting takes, by which one that cannot start is refused. */
 @NullMarked
 enum Heap {
     /** The runs of an experiment, which are all queued at its start. */

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A request of a user: at once the future that they hold, the node in the inbox, and the callback of the replica. */
+/** A user's request, which is also their future, the task in the inbox, and the replica's callback. */
 abstract class Pending<T extends @Nullable Object> extends Job<T> {
     final ReplicatedLog<?> log;
 

@@ -24,7 +24,7 @@ public final class ToyBudget {
         return new Verifier(options(), Progress.none(), Reader.create());
     }
 
-    /** The same, with at most this many validation cases even if the limits are lifted. */
+    /** As {@link #verifier()}, with at most this many validation cases even if the limits are lifted. */
     public static Verifier verifier(int cases) {
         return new Verifier(options(cases), Progress.none(), Reader.create());
     }
@@ -34,7 +34,7 @@ public final class ToyBudget {
         return limited(Options.usual());
     }
 
-    /** The same, with at most this many validation cases even if the limits are lifted. */
+    /** As {@link #options()}, with at most this many validation cases even if the limits are lifted. */
     public static Options options(int cases) {
         return limited(Options.usual().validating(cases));
     }

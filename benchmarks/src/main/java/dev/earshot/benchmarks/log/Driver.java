@@ -100,7 +100,7 @@ final class Driver {
             return latency(due[0], due[due.length - 1]);
         }
 
-        /** The same, for the commands that were due in this interval. */
+        /** Nanoseconds from due to completed, for the commands that were due in this interval. */
         Histogram latency(long from, long to) {
             return sinceDue(completed, from, to);
         }

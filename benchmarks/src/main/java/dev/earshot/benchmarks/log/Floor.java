@@ -19,9 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * No log, but the work that a log has to do in any case. When the driver waits, its own thread takes all commands in
- * flight as one batch: it copies them to each follower, writes them to a majority's files, syncs those, and applies them
- * at each member. There is no protocol, no checksum, no acknowledgement and no change of threads.
+ * A baseline that runs no log, and does only the work that any log has to do. When the driver waits, its own thread
+ * takes all commands in flight as one batch: it copies them to each follower, writes them to a majority's files, syncs
+ * those, and applies them at each member. There is no protocol, no checksum, no acknowledgement and no change of
+ * threads.
  */
 final class Floor implements Cluster {
     private static final int PIECE = 1 << 17;

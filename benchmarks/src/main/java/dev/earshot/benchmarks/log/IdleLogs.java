@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What logs cost that have had one command each and then none: three members in a fresh JVM, over TCP and synced. */
+/**
+ * Measures what logs cost that have had one command each and then none: three members in a fresh JVM, over TCP and
+ * synced.
+ */
 final class IdleLogs {
     static final List<Option> OPTIONS =
             List.of(Option.counts("logs", "1,10000"), Option.seconds("seconds", "5"), Option.out());

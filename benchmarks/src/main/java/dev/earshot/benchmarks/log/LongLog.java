@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a log costs after many commands. One JVM writes them and is killed, and a fresh one restarts from its files. */
+/**
+ * Measures what a log costs after many commands. One JVM writes them and is killed, and a fresh one restarts from its
+ * files.
+ */
 final class LongLog {
     static final List<Option> OPTIONS = List.of(
             Option.counts("commands", "1000000,10000000"),

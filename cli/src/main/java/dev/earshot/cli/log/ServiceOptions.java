@@ -55,7 +55,7 @@ final class ServiceOptions {
         return port == null ? USUAL_PORT + index : checked(port, 1);
     }
 
-    /** The same if the option names the first of n consecutive ports. */
+    /** The port of the member with this index, where the option names the first of n consecutive ports. */
     int port(int index, int n) {
         return port == null || port == 0 ? port(index) : checked(port, n) + index;
     }

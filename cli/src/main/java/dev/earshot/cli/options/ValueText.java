@@ -60,7 +60,7 @@ public final class ValueText {
         return of(value, Comparators.STANDARD);
     }
 
-    /** The same, where sorted collections may have these comparators. */
+    /** The text of a value whose sorted collections may have these comparators. */
     public static String of(@Nullable Object value, Comparators comparators) {
         if (value == null) {
             return "-";

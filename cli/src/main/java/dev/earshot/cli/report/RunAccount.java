@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The account of a command that watches given runs and searches for none. Each safety claim has to be evaluated. Such
- * runs cannot refute a reachable claim, nor a termination whose good rounds do not occur.
+ * Records the status of each claim for a command that watches given runs and searches for none. Each safety claim has
+ * to be evaluated. Such runs cannot refute a reachable claim, nor a termination whose good rounds do not occur.
  */
 @NullMarked
 public final class RunAccount {

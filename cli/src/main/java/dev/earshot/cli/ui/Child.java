@@ -50,7 +50,7 @@ final class Child implements AutoCloseable {
         return call(call, text -> {});
     }
 
-    /** The same, and passes on what the worker says that it is doing. */
+    /** Like {@link #call(Call)}, and passes on what the worker says that it is doing. */
     Done call(Call call, Consumer<String> activity) {
         synchronized (calling) {
             Running worker = started();

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What the search for invariants has achieved. The lemmas go to a file in the cache at once, so that they survive however
- * the process ends. A verification reads that file only if it is told to.
+ * Saves the lemmas that the search for invariants has found so far. The lemmas go to a file in the cache at once, so
+ * that they survive however the process ends. A verification reads that file only if it is told to.
  */
 @NullMarked
 final class InferredSoFar {

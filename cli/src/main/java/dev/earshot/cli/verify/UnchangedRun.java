@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What {@code verify} prints of a proved algorithm, kept under all bytes of its class path. It spares a repeated command
- * the reading of the code, which every other key of the cache needs.
+ * Caches what {@code verify} prints of a proved algorithm, keyed by all bytes of its class path. It spares a repeated
+ * command the reading of the code, which every other key of the cache needs.
  */
 @NullMarked
 final class UnchangedRun {

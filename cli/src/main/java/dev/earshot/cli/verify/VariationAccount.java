@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The account of {@code explain} and {@code sweep}. Their questions cover only some kinds of claims. Before they
- * succeed, the other claims are checked too, unless the user has named those that count.
+ * Records the status of each claim for {@code explain} and {@code sweep}. Their questions cover only some kinds of
+ * claims. Before they succeed, the other claims are checked too, unless the user has named those that count.
  */
 @NullMarked
 final class VariationAccount {

@@ -62,7 +62,7 @@ public final class DelayFile {
         return open(text, directory, false);
     }
 
-    /** The same; {@code former} reads it as 0.5.0 did, even where that was wrong. */
+    /** Like {@link #open(String, Path)}; {@code former} reads the file as 0.5.0 did, even where that was wrong. */
     public static DelayFile open(String text, Path directory, boolean former) {
         Options options = Options.of(text, former);
         Path path = UserPaths.resolve(directory, options.file());

@@ -26,7 +26,7 @@ final class Names {
                 .strip();
     }
 
-    /** The same, with {@code rttAvg} as two words. */
+    /** Like {@link #key}, but {@code rttAvg} counts as two words. */
     static String words(String name) {
         return key(CAMEL_CASE.matcher(name).replaceAll(" "));
     }

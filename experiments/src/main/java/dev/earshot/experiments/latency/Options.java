@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What stands between the parentheses of {@code measured(…)} or {@code matrix(…)}: a file, and options in any order. */
+/** The arguments of {@code measured(…)} or {@code matrix(…)}: a file, and options in any order. */
 final class Options {
     private static final Pattern QUOTED_FILE = Pattern.compile("([\"'])(.+?)\\1\\s*(?:,(.*))?");
     private static final Pattern DIRECTION = Pattern.compile("(?i)(round[ -]?trips?|rtt)|one[ -]?way");

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The room that texts take. SVG wraps no text and the viewer picks the font, so widths are those of a wide font. */
+/**
+ * Estimates the room that the texts of a plot take. SVG wraps no text and the viewer picks the font, so widths are
+ * those of a wide font.
+ */
 @NullMarked
 final class Labels {
     /** The size of ordinary text, in pixels. */

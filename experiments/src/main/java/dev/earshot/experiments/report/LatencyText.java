@@ -26,7 +26,7 @@ public record LatencyText(DoubleFunction<String> number) {
                 + (pool.hasTooFew(statistic) ? "*" : "");
     }
 
-    /** The same with its interval, if it has one. */
+    /** The estimate with its marks, and with its interval if it has one. */
     public String interval(Pool pool, Statistic statistic) {
         Interval it = pool.interval(statistic);
         boolean shown = it.isBounded()

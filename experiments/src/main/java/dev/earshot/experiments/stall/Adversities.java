@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * The schedules that a search may try. In each, a message and the two syncs that come before the next one take at most
- * the bound, and the algorithm tolerates the crashes.
+ * Draws, varies and simplifies the fault schedules that a search may try. In each, a message and the two syncs that
+ * come before the next one take at most the bound, and the algorithm tolerates the crashes.
  *
  * <p>A synchronous algorithm needs a timely network from the start. It gets only crashes, and starts that are late by
  * no more than the bound.

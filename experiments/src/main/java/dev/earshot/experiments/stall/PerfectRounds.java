@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an algorithm makes of the best that a runtime can give it: lock-step rounds in which every live process hears
- * exactly the live ones. If these give no result, the algorithm itself blocks.
+ * Runs an algorithm in perfect rounds: lock-step rounds in which every live process hears exactly the live ones. If
+ * these give no result, the algorithm itself blocks.
  *
  * @param <P> the processes
  */

@@ -57,7 +57,7 @@ public record Contrast(double estimate, Margin below, Margin above, int runs) {
         return new Contrast(estimate, new Margin(below, 0), new Margin(above, 0), runs);
     }
 
-    /** The same, if the baseline's and the candidate's costs may be higher by these fractions. */
+    /** A copy whose interval allows the baseline's and the candidate's costs to be higher by these fractions. */
     public Contrast allowing(double ofBaseline, double ofCandidate) {
         return new Contrast(
                 estimate, new Margin(below.spread, ofBaseline), new Margin(above.spread, ofCandidate), runs);

@@ -32,7 +32,7 @@ public final class Pool {
         return of(runs, 0);
     }
 
-    /** The same, where a rare event may delay an instance by so many nanoseconds. */
+    /** Pools runs in which a rare event may delay an instance by {@code stall} nanoseconds; empty without instances. */
     public static Optional<Pool> of(List<Part> runs, double stall) {
         return Optional.of(new Pool(runs, stall)).filter(pool -> pool.all.count() > 0);
     }

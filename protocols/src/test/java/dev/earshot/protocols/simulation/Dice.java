@@ -16,7 +16,7 @@ final class Dice {
         return random.split();
     }
 
-    /** The same as dice, so that the faults of a seed do not depend on how many frames the members send. */
+    /** Independent dice, so that the faults of a seed do not depend on how many frames the members send. */
     Dice fork() {
         return new Dice(random.nextLong());
     }

@@ -8,7 +8,7 @@ import java.util.List;
 final class Witnesses {
     /** By member and peer: the latest version of the peer's disk from which the member has taken messages. */
     private final int[][] heard;
-    /** The same as of the member's last sync. */
+    /** What {@link #heard} was at the member's last sync. */
     private final int[][] remembered;
 
     private final boolean[][] met;

@@ -44,7 +44,7 @@ public record Config(List<Seat> seats, String leader, long epoch) {
         return seat != null && seat.role() == Seat.Role.VOTER && seat.disk() == disk;
     }
 
-    /** The same members under this leader. */
+    /** This configuration under the given leader. A change of leader begins a new epoch. */
     public Config ledBy(String name) {
         return name.equals(leader) ? this : new Config(seats, name, epoch + 1);
     }

@@ -26,7 +26,9 @@ public final class Limits {
     /** The log remembers this many sessions, and evicts the one that was used longest ago. */
     public static final int SESSIONS = 4096;
 
-    /** The same for the bytes of the answers that sessions have not acknowledged. */
+    /**
+     * The log keeps this many bytes of answers that sessions have not acknowledged, and evicts sessions beyond that.
+     */
     public static final int ANSWERS = 64 << 20;
 
     private Limits() {}

@@ -1,6 +1,6 @@
 package dev.earshot.log.data;
 
-/** What a {@link Batch} consists of. */
+/** One item of a {@link Batch}. */
 public sealed interface Part permits Chunk, Part.Takeover, Part.Seated, Part.Upgraded {
     /** The bytes that it counts for in budgets. */
     default int weight() {

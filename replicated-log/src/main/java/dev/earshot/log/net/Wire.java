@@ -94,7 +94,7 @@ final class Wire {
         return within(in.getLong(), 0, LARGEST);
     }
 
-    /** The same, or -1 for none. */
+    /** A slot, index, size or duration, or -1 for none. */
     static long naturalOrNone(ByteBuffer in) {
         return within(in.getLong(), -1, LARGEST);
     }

@@ -2,7 +2,10 @@ package dev.earshot.log.ports;
 
 import dev.earshot.log.message.Frame;
 
-/** The world of a host. No port calls the host back before it returns. */
+/**
+ * The clocks, randomness, network and background thread that a host uses. No port calls the host back before it
+ * returns.
+ */
 public interface Ports {
     /** Monotonic nanoseconds from any origin. They may stand still while the machine is suspended. */
     long now();
@@ -25,6 +28,6 @@ public interface Ports {
     /** Takes a line for the operator. */
     void notice(String line);
 
-    /** The same for an ordinary event, such as a change of leader. */
+    /** Takes a line for the operator about an ordinary event, such as a change of leader. */
     default void inform(String line) {}
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica stands.
+ * The status of a replica: its leader, its members, and how far it has committed and applied.
  *
  * @param leader the leader, unless it is suspected or has no quorum
  * @param slot the last applied slot

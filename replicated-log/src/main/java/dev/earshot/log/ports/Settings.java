@@ -1,7 +1,7 @@
 package dev.earshot.log.ports;
 
 /**
- * What is the same for all logs of a member.
+ * The timeouts and limits that all logs of a member share.
  *
  * @param timeout nanoseconds of silence after which a member is suspected; a lease lasts half of it
  * @param patience nanoseconds without progress after which requests and reads fail

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The logs of a host that hold back a batch: a small one to fill it, or a large one until the links have room. */
+/** Holds back the batches of a host's logs: a small one to fill it, or a large one until the links have room. */
 final class Pacer {
     /** Half of a connection's backlog, beyond which frames are dropped, and more than the window of one log. */
     private static final long MOST_UNDECIDED = 16 << 20;

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What waits for a slot at the leader. All that arrives between two steps, or while the window is full, forms a batch. */
+/**
+ * The leader's queue of what waits for a slot. All that arrives between two steps, or while the window is full, forms a
+ * batch.
+ */
 final class Proposals {
     /** Beyond this weight chunks are dropped; their sessions repeat them. */
     private static final long MOST_BYTES = 64 << 20;

@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
-/** All that follows from the decided slots, and is the same at each member: the application, sessions and membership. */
+/** The replicated state, which follows from the decided slots: the application, sessions and membership. */
 public final class State {
     /** The version of the part of a snapshot that precedes the application's bytes. Version 1 is written while it suffices. */
     private static final int FORMAT = 2;

@@ -37,7 +37,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One {@link Host} on a {@link Loop}, from its start to its end. Only the loop calls it, unless a method says so. */
+/**
+ * Runs one {@link Host} on a {@link Loop}, from its start to its end. Only the loop calls it, unless a method says so.
+ */
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Shell implements Ports, Network.Listener {
     private record Arrival(String from, Frame frame) {}

@@ -119,17 +119,20 @@ public final class SlotProtocol {
         }
     }
 
-    /** The same with the fast paths whose conditions the verifier has proved. */
+    /** This protocol with the fast paths whose conditions the verifier has proved. */
     public SlotProtocol proved(int unsynced, boolean polls) {
         return new SlotProtocol(this, new FastPaths(paths.direct(), paths.early(), unsynced, polls));
     }
 
-    /** The same with no other fast paths than these. */
+    /** This protocol with only those of its fast paths that are among the given ones. */
     public SlotProtocol within(FastPaths others) {
         return new SlotProtocol(this, paths.and(others));
     }
 
-    /** The same in a log of this level. At 1 a member may run 0.4.0, which has no fast path for inputs of one value. */
+    /**
+     * This protocol in a log of the given level. At level 1 a member may run 0.4.0, which has no fast path for inputs
+     * of one value.
+     */
     public SlotProtocol at(int level) {
         return level > 1 || pair != null ? this : new SlotProtocol(this, FastPaths.NONE);
     }
@@ -153,7 +156,7 @@ public final class SlotProtocol {
         return protocol;
     }
 
-    /** The same for members that all run on one thread. They share their codecs, which are costly to make. */
+    /** This protocol for members that all run on one thread. They share their codecs, which are costly to make. */
     public SlotProtocol onOneThread() {
         SlotProtocol same = new SlotProtocol(this, paths);
         same.shared = codecs();

@@ -113,7 +113,10 @@ public final class DiskStore implements Store, Upkeep {
         return open(volume, member, identity, false, random, syncer, onSynced, segmentBytes);
     }
 
-    /** The same for a protocol whose states may have aliases. Its store has format 2 before the first is written. */
+    /**
+     * Like {@link #open(Volume, String, Identity, LongSupplier, Executor, Runnable, long)}, for a protocol whose states
+     * may have aliases. Its store has format 2 before the first alias is written.
+     */
     public static DiskStore open(
             Volume volume,
             String member,

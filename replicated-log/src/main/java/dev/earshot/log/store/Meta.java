@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The file that says whose a store is, and which files it must have.
+ * The manifest of a store: the file that names its owner, and the files that it must have.
  *
  * @param format 2 if stored states may end with aliases, which a release that reads only 1 would drop
  * @param secret a random number in the tags of blocks, so that no command can pass for a block
@@ -78,7 +78,7 @@ record Meta(
                 format, disk, in.readLong(), owner, identity, readTable(in), readTable(in), Marks.read(disk, in));
     }
 
-    /** The same for this member and protocol, unless it refuses them. */
+    /** A copy with the identity of the member that opens the store. Refuses another member, group or protocol. */
     Meta claimedBy(Volume volume, String name, Identity own) {
         if (!member.equals(name)) {
             throw refusal(
@@ -92,7 +92,7 @@ record Meta(
         return new Meta(format, disk, secret, member, own, segments, snapshots, marks);
     }
 
-    /** The same in the format that has aliases. */
+    /** A copy in the format that has aliases. */
     Meta withAliases() {
         return new Meta(FORMAT, disk, secret, member, identity, segments, snapshots, marks);
     }

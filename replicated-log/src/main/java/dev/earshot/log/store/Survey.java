@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a folder holds, and what is wrong with it. It changes nothing, and reads on after damage. */
+/**
+ * Inspects the folder of a store: what it holds, and what is wrong with it. It changes nothing, and reads on after
+ * damage.
+ */
 public final class Survey {
     private final Volume volume;
     private final List<String> problems = new ArrayList<>();

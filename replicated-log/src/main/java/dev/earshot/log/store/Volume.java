@@ -13,7 +13,7 @@ public interface Volume extends Closeable {
         return new FolderVolume(folder, true);
     }
 
-    /** The same, but its files are opened only to read. */
+    /** This folder of the file system, with its files opened only to read. */
     static Volume toRead(Path folder) {
         return new FolderVolume(folder, false);
     }

@@ -77,7 +77,7 @@ final class Child {
                 }
             }
         } catch (IOException killed) {
-            // the same as the end of its output
+            // a killed process has no more output
         }
         to.add(name + " has ended; see " + notices);
     }

@@ -38,7 +38,7 @@ public enum Algorithm {
         return protocol;
     }
 
-    /** The same with the fast paths that the verifier grants. */
+    /** The protocol with the fast paths that the verifier grants. */
     public SlotProtocol proved() {
         return proved(protocol());
     }

@@ -161,7 +161,7 @@ public final class SimulatedVolume implements Volume {
         failsOnce = false;
     }
 
-    /** The same, but only one change fails. */
+    /** Like {@link #failAfter}, but only one change fails. */
     public void failOnceAfter(int changes) {
         failAfter(changes);
         failsOnce = true;

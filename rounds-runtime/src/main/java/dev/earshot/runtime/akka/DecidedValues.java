@@ -41,7 +41,7 @@ public final class DecidedValues<O> extends ArrayList<O> implements Set<O> {
         List<O> values();
     }
 
-    /** The same for {@code Set values()}. */
+    /** Makes the compiler emit {@code Set values()} in {@link Decisions}, which compiled programs link to. */
     interface AsSet<O> {
         Set<O> values();
     }

@@ -21,7 +21,7 @@ final class ContainerCodec implements ValueCodec {
     enum Forms {
         /** It is written without its form, and read as immutable. */
         IMMUTABLE,
-        /** The same bytes are read as mutable, for a receiver that may change its copy. */
+        /** It is written without its form, and read as mutable, for a receiver that may change its copy. */
         MUTABLE,
         /** It keeps its form. */
         KEPT

@@ -33,7 +33,7 @@ public record CatchUp(int senders) {
         return new CatchUp(Integer.MAX_VALUE);
     }
 
-    /** The same rule as the type that replaces this one. */
+    /** Converts this rule to the type that replaces this one. */
     public dev.earshot.runtime.policy.CatchUp current() {
         return new dev.earshot.runtime.policy.CatchUp(senders);
     }

@@ -63,7 +63,7 @@ public record Closing(Rule rule, int count, int of) {
         return moreThan(1, 2);
     }
 
-    /** The same rule as the type that replaces this one. */
+    /** Converts this rule to the type that replaces this one. */
     public dev.earshot.runtime.policy.Closing current() {
         return new dev.earshot.runtime.policy.Closing(
                 dev.earshot.runtime.policy.Closing.Rule.valueOf(rule.name()), count, of);

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A synchroniser's side of one instance: calls its pacer, and is all that the pacer can reach. */
+/** Connects a synchroniser to one instance: it calls the synchroniser's pacer, and is all that the pacer can reach. */
 @NullMarked
 final class Pacing implements Synchroniser.Progress {
     static final long NEVER = Long.MAX_VALUE;

@@ -55,47 +55,47 @@ public record RoundPolicy(
         return of(TimeoutPolicy.fixed(timeout));
     }
 
-    /** The same with other timeouts. */
+    /** A copy with other timeouts. */
     public RoundPolicy withTimeouts(TimeoutPolicy other) {
         return new RoundPolicy(other, closing, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
     }
 
-    /** The same with another rule for closing early. */
+    /** A copy with another rule for closing early. */
     public RoundPolicy withClosing(Closing other) {
         return new RoundPolicy(timeouts, other, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
     }
 
-    /** The same with another rule for catching up. */
+    /** A copy with another rule for catching up. */
     public RoundPolicy withCatchUp(CatchUp other) {
         return new RoundPolicy(timeouts, closing, other, ahead, leap, repeat, linger, synchronousAcknowledged);
     }
 
-    /** The same, keeping messages of this many rounds ahead, {@code rounds >= 0}. */
+    /** A copy that keeps messages of this many rounds ahead, {@code rounds >= 0}. */
     public RoundPolicy withAhead(int rounds) {
         return new RoundPolicy(timeouts, closing, catchUp, rounds, leap, repeat, linger, synchronousAcknowledged);
     }
 
-    /** The same, executing at most this many rounds on one event, {@code rounds >= 1}. */
+    /** A copy that executes at most this many rounds on one event, {@code rounds >= 1}. */
     public RoundPolicy withLeap(int rounds) {
         return new RoundPolicy(timeouts, closing, catchUp, ahead, rounds, repeat, linger, synchronousAcknowledged);
     }
 
-    /** The same, able to repeat the messages of this many rounds, {@code rounds >= 1}. */
+    /** A copy that can repeat the messages of this many rounds, {@code rounds >= 1}. */
     public RoundPolicy withRepeat(int rounds) {
         return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, rounds, linger, synchronousAcknowledged);
     }
 
-    /** The same, leaving after this many quiet timeouts, {@code timeouts >= 0}. */
+    /** A copy that leaves after this many quiet timeouts, {@code quietTimeouts >= 0}. */
     public RoundPolicy withLinger(int quietTimeouts) {
         return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, repeat, quietTimeouts, synchronousAcknowledged);
     }
 
-    /** The same, for an algorithm that is safe only while no message is late: whoever calls this accepts that. */
+    /** A copy for an algorithm that is safe only while no message is late: whoever calls this accepts that. */
     public RoundPolicy acknowledgingSynchrony() {
         return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, repeat, linger, true);
     }
 
-    /** The same policy as the type that replaces this one. */
+    /** Converts this policy to the type that replaces this one. */
     public dev.earshot.runtime.policy.RoundPolicy current() {
         return new dev.earshot.runtime.policy.RoundPolicy(
                 timeouts instanceof ForwardedTimeoutPolicy forwarded ? forwarded.current() : timeouts,

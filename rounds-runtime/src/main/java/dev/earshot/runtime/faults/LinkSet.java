@@ -11,7 +11,7 @@ public record LinkSet(PidSet senders, PidSet receivers) {
         return senders.contains(from) && receivers.contains(to);
     }
 
-    /** The same links in the opposite direction. */
+    /** These links in the opposite direction. */
     public LinkSet reversed() {
         return new LinkSet(receivers, senders);
     }

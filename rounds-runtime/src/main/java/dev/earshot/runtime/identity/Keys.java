@@ -24,7 +24,7 @@ final class Keys {
     static final String NO_BEHAVIOUR = "no-behaviour";
     /** The name of a {@linkplain SealedTypes sealed type} with similar cases in the algorithm; absent if it has none. */
     static final String SEALED_IN_ALGORITHM = "sealed-in-algorithm";
-    /** The same of the value type. */
+    /** The name of a sealed type with similar cases in the value type; absent if it has none. */
     static final String SEALED_IN_VALUES = "sealed-in-values";
     /** The names of the rounds of a phase, for messages only. */
     static final String ROUNDS = "rounds";

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engines' side of a context. Not thread-safe.
+ * The engines' implementation of the {@link Context} that a user's model gets. Not thread-safe.
  *
  * @hidden
  */

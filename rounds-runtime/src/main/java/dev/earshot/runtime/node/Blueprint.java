@@ -38,7 +38,7 @@ public final class Blueprint<P extends RoundProcess<?, ?>> {
         this(Identity.of(name, n, groups, protocol, values), n, groups, protocol, values, delays);
     }
 
-    /** The same with an identity that is made already. */
+    /** For this many groups of the same n members, with an identity that is made already. */
     public Blueprint(Identity identity, int n, int groups, Protocol<P> protocol, Class<?> values, boolean delays) {
         this.n = n;
         this.groups = groups;
@@ -57,7 +57,7 @@ public final class Blueprint<P extends RoundProcess<?, ?>> {
         this.version = version;
     }
 
-    /** The same for members that speak no version of the wire above this one, as those of an earlier release. */
+    /** A copy for members that speak no version of the wire above this one, as those of an earlier release. */
     public Blueprint<P> speaking(int highest) {
         return new Blueprint<>(this, highest);
     }

@@ -8,8 +8,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rules of this package apply to one process in one instance. Most instances end before any does, and have no
- * such object. Times are nanoseconds on the process's own clock.
+ * The state of the progress rules for one process in one instance: which of them apply. Most instances end before any
+ * does, and have no such object. Times are nanoseconds on the process's own clock.
  */
 public final class Pace {
     /** An instance falls back when it has taken this many times its first timeout. */
@@ -26,7 +26,7 @@ public final class Pace {
     private final int kept;
 
     private @Nullable TimedRounds timed;
-    /** The same while the current round is timed. */
+    /** Equals {@link #timed} while the current round is timed, and is null otherwise. */
     private @Nullable TimedRounds timing;
 
     private @Nullable Retention retention;

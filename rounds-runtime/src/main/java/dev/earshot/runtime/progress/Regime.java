@@ -14,7 +14,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 
 /**
- * The rules that follow from an algorithm and a policy.
+ * The progress rules that follow from an algorithm and a policy.
  *
  * @param timing which rounds are timed
  * @param isFormer whether the rules are those of release 0.5.0, or a script closes the rounds

@@ -5,7 +5,10 @@ import dev.earshot.specs.PidSet;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
-/** Since when each process has been unable to hear each other one. It stands in for the heartbeats of a deployment. */
+/**
+ * Records since when each process has been unable to hear each other one. It stands in for the heartbeats of a
+ * deployment.
+ */
 @NullMarked
 final class Silence {
     private static final long HEARD = Long.MAX_VALUE;

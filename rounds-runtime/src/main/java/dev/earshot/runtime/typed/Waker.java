@@ -46,7 +46,7 @@ final class Waker<I, O> {
         }
     }
 
-    /** The same after what else waits for the dispatcher, so that a turn takes a burst of proposals whole. */
+    /** Asks for a turn after what else waits for the dispatcher, so that the turn takes a burst of proposals whole. */
     void wakeAfterOthers() {
         if (!sent.getAndSet(true)) {
             context.getExecutionContext().execute(() -> member.tell(new Wake<>()));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a member listens to, and in which instances it may speak. It owns no clock, thread or socket.
+ * Decides which peers a member listens to, and in which instances it may speak. It owns no clock, thread or socket.
  *
  * <p><b>Who speaks.</b> A member sends each other one a token. Only that process reads what is sent to it, so a frame
  * with its token is from it.

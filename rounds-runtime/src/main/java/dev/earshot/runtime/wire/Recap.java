@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of wire 3, with which a member learns what it has missed in group 0.
+ * The messages of wire 3 with which a member learns what it has missed in group 0.
  *
  * @hidden
  */

@@ -1,6 +1,6 @@
 package dev.earshot.specs.account;
 
-/** What an account adds up to, from best to worst. */
+/** What the statuses of all claims add up to, from best to worst. */
 public enum Outcome {
     /** Every claim that was asked for holds. */
     HOLDS(0),

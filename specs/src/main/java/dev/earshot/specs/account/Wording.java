@@ -19,7 +19,7 @@ public final class Wording {
         return nothingClaimed(protocol.name(), slip(protocol).orElseGet(() -> advice(protocol)));
     }
 
-    /** The same line for the protocol of this name. */
+    /** The line for {@link Outcome#NOTHING_CLAIMED}, for the protocol of this name and with this advice. */
     public static String nothingClaimed(String protocol, String advice) {
         return "NOTHING CLAIMED  " + protocol + " has no claims, so nothing was verified; " + advice;
     }

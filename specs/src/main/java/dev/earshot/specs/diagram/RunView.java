@@ -55,7 +55,7 @@ public record RunView(
     }
 
     /**
-     * The same, for a caller that must know where the code hangs.
+     * Like {@link #execute(Protocol, Schedule)}, for a caller that must know where the code hangs.
      *
      * @param beginning is told the index of each step before any of its code runs
      */
@@ -70,7 +70,7 @@ public record RunView(
         return of(trace.protocol(), trace, List.of(), false);
     }
 
-    /** The same for a trace that may not know its algorithm. */
+    /** The run of a trace that may not know its algorithm, without truths. */
     static RunView of(Protocol<?> protocol, Trace trace) {
         return of(Optional.of(protocol), trace, List.of(), false);
     }

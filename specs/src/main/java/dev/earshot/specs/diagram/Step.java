@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param coordinators those of a {@code CoordinatedProcess}, and those that the code asked for
  * @param coordinatorNumbers what was passed to {@code rotating} for them, ascending
  * @param cells by process
- * @param truths the same rows in every step of a run; none if they were not asked for
+ * @param truths one for each claim and assumption, in one order for all steps; none if they were not asked for
  */
 public record Step(
         int round,

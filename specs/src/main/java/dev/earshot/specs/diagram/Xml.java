@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** The text that goes into SVG and HTML. */
+/** Escapes and loads the text that goes into SVG and HTML. */
 final class Xml {
     private Xml() {}
 

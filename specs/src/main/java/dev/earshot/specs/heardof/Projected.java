@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A predicate of a part, as one of its sequence.
+ * Lifts a predicate of a part to the part's sequence.
  *
  * @hidden
  */

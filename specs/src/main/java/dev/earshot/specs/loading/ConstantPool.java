@@ -148,7 +148,10 @@ public final class ConstantPool {
         return names(index -> true);
     }
 
-    /** The same without the enclosing classes that are only listed (4.7.6), and not used. */
+    /**
+     * The classes that are named, and perhaps strings that are not class names. It leaves out the enclosing classes
+     * that are only listed (4.7.6), and not used.
+     */
     public Set<String> used() {
         return names(index -> used.contains(index) || !own.startsWith(texts[classes[index]] + "$"));
     }

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * All that one part states, said of its sequence. Its properties become invariants and its step claims lemmas, so that
- * the proofs about the sequence can use them.
+ * The specification of one part, lifted to its sequence. Its properties become invariants and its step claims lemmas,
+ * so that the proofs about the sequence can use them.
  *
  * @param <P> the sequence
  */

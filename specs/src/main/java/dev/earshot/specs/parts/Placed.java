@@ -11,7 +11,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The code of a claim that says itself where it applies. Classes of rounds cannot say that, since two parts may share them. */
+/**
+ * The code of a claim that knows in which rounds it applies. Classes of rounds cannot say that, since two parts may
+ * share them.
+ */
 @SuppressWarnings("serial") // claims are serializable only so that their lambdas can be read
 public abstract class Placed implements Serializable {
     /** By round, up to the start of the second phase. */

@@ -6,7 +6,7 @@ import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 
-/** Which part of a sequence. */
+/** The first or the second part of a sequence. */
 public enum Side {
     FIRST,
     SECOND;

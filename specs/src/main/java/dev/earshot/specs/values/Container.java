@@ -36,7 +36,7 @@ import java.util.Vector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that code can observe of a collection or a map, apart from its elements.
+ * What code can observe of a collection or a map apart from its elements: its implementation, mutability and order.
  *
  * @param readOnly whether it is behind a wrapper such as {@code Collections.unmodifiableList}
  * @param comparator null for the natural order, or for none
@@ -168,7 +168,9 @@ public record Container(
         throw new IllegalArgumentException(type + " is no collection");
     }
 
-    /** The same, given whether the value is a set, which a {@code Collection} may be. */
+    /**
+     * The default of a declared collection or map, given whether the value is a set, which a {@code Collection} may be.
+     */
     public static Container defaultOf(ValueType type, boolean isSet) {
         return isSet && type.kind() == Kind.COLLECTION ? new Container(Form.HASH_SET, false, null) : defaultOf(type);
     }
@@ -238,7 +240,7 @@ public record Container(
         }
     }
 
-    /** The same for elements that were read, among which no key may occur twice. */
+    /** Like {@link #make}, for elements that were read, among which no key may occur twice. */
     public Object makeExactly(ValueType type, @Nullable Object[] parts) {
         Object made = make(type, parts);
         if (parts(made) != parts.length) {

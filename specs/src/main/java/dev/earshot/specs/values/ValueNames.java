@@ -45,7 +45,10 @@ public final class ValueNames {
         return byParts(value, ", ", part);
     }
 
-    /** The same for a collection, a map, an array, an option, a record or a helper, whatever its {@code toString} says. */
+    /**
+     * Shows a collection, a map, an array, an option, a record or a helper by its parts, whatever its {@code toString}
+     * says.
+     */
     public static String byParts(Object value, String comma, Function<@Nullable Object, String> part) {
         Kind kind = Kind.of(value.getClass());
         @Nullable Object[] parts = Parts.of(value);

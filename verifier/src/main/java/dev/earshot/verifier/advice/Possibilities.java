@@ -20,7 +20,7 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.Optional;
 
-/** Advises on what has to be possible and is not shown to be: heard-of sets, premises, and states to be reached. */
+/** Advises on what must be satisfiable and is not shown to be: heard-of sets, premises, and states to be reached. */
 final class Possibilities {
     private final RoundSystem system;
     private final Trials trials;

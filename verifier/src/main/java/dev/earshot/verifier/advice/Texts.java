@@ -3,7 +3,7 @@ package dev.earshot.verifier.advice;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Names and lists as advice writes them. */
+/** Formats names and lists for the text of advice. */
 final class Texts {
     private Texts() {}
 

@@ -57,7 +57,10 @@ final class ParameterEdges<P extends RoundProcess<?, ?>> {
         return load(values).orElseThrow();
     }
 
-    /** The same, but mostly with no parameter that can be lowered, or none that can be raised: quorums are smallest there. */
+    /**
+     * As {@link #next}, but mostly with no parameter that can be lowered, or none that can be raised: quorums are
+     * smallest there.
+     */
     Protocol<P> corner(int n) {
         if (names.size() < 2 || random.nextInt(4) == 0) {
             return next(n);

@@ -168,7 +168,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         return search(protocol, claims, stage, Aim.ANYWHERE, cancelled);
     }
 
-    /** The same with an aim. */
+    /**
+     * As {@link #search(Protocol, Set, Stage, BooleanSupplier)}, within the groups and lengths that the aim gives.
+     */
     public static <P extends RoundProcess<?, ?>> Result search(
             Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
         return new SampledRuns<>(protocol, claims, stage, aim, cancelled).result(protocol);

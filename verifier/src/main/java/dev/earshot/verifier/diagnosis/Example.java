@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * A global state, as text. It was not executed as a counterexample, and may be unreachable.
  *
  * @param source where it comes from, and so what it shows
- * @param caption the same as a sentence, with the group size, the parameters and the round
+ * @param caption the source as a sentence, with the group size, the parameters and the round
  * @param processes for each process, its values by name: its fields or its input, and {@code heard} if a round is shown
  */
 public record Example(Source source, String caption, List<Map<String, String>> processes) {

@@ -102,57 +102,57 @@ public record Options(
                 progress -> {});
     }
 
-    /** The same among this many processes. */
+    /** A copy with this number of processes. */
     public Options withProcesses(int count) {
         return with(it -> it.n = count);
     }
 
-    /** The same from this many input values. */
+    /** A copy with this number of input values. */
     public Options withValues(int count) {
         return with(it -> it.values = count);
     }
 
-    /** The same up to this many rounds. */
+    /** A copy that explores up to this many rounds. */
     public Options withRounds(int count) {
         return with(it -> it.rounds = OptionalInt.of(count));
     }
 
-    /** The same with every state for itself. */
+    /** A copy without reductions, so that no two states are explored as one. */
     public Options withoutReductions() {
         return with(it -> it.reductions = false);
     }
 
-    /** The same with other coordinators. */
+    /** A copy with another rule for who may coordinate a phase. */
     public Options withCoordination(Coordination who) {
         return with(it -> it.coordination = who);
     }
 
-    /** The same for these claims only. */
+    /** A copy that checks only the claims with these names. */
     public Options withClaims(String... names) {
         return with(it -> it.claims = Set.of(names));
     }
 
-    /** The same without these assumptions. */
+    /** A copy that ignores the assumptions with these names. */
     public Options withoutAssumptions(String... names) {
         return with(it -> it.dropped = Set.of(names));
     }
 
-    /** The same within this budget. */
+    /** A copy with this budget. */
     public Options withBudget(Budget limits) {
         return with(it -> it.budget = limits);
     }
 
-    /** The same on this many threads. */
+    /** A copy that searches on this many threads. */
     public Options withThreads(int count) {
         return with(it -> it.threads = count);
     }
 
-    /** The same with states told apart by fingerprints. */
+    /** A copy that tells states apart by 64-bit fingerprints. */
     public Options withFingerprints() {
         return with(it -> it.fingerprints = true);
     }
 
-    /** The same, asking and telling these. */
+    /** A copy that asks {@code stop} whether to stop, and reports its progress to {@code listener}. */
     public Options watchedBy(BooleanSupplier stop, Consumer<Progress> listener) {
         return with(it -> {
             it.cancelled = stop;

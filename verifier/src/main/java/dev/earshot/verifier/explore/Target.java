@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A goal as a claim to be broken.
+ * Restates the goal of a continuation as a claim, so that a run which breaks the claim reaches the goal.
  *
  * @param protocol has that claim
  * @param violations the names under which it breaks; a termination has one for each good round

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param phase the factor of the current phase
  * @param added by how much the timestamp that is added grows in each phase; 0 if there is none
- * @param subtracted the same of one that is subtracted
+ * @param subtracted by how much the timestamp that is subtracted grows in each phase; 0 if there is none
  * @param least of the offset; may be infinite
  */
 @NullMarked

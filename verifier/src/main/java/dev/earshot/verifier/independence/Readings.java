@@ -128,7 +128,7 @@ public final class Readings {
                     .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
         }
 
-        /** The same system without the tests of fields that are never null. */
+        /** This translation without the null tests of fields that are never null. */
         Read withoutNeedlessNullTests() {
             return new Read(system.map(read -> DeepStack.call(() -> Presence.use(read, Set.of()))), refusal);
         }

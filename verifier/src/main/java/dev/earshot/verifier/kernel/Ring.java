@@ -20,7 +20,10 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import java.util.stream.Stream;
 
-/** Positions number the processes from 0 to n - 1, and the process in turn at i has the position i modulo n. */
+/**
+ * Trusted facts about positions. They number the processes from 0 to n - 1, and the process in turn at i has the
+ * position i modulo n.
+ */
 public final class Ring implements Lemma {
     private final Term formula;
 

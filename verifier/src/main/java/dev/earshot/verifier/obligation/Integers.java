@@ -127,7 +127,10 @@ final class Integers {
         return upTo(Limits.ROUNDS - 1, round, each);
     }
 
-    /** The same where they end it. They refuse to end the last one, so what is sent or computed in it has no effect. */
+    /**
+     * A condition against overflow, demanded only where engines end the round. They refuse to end the last one, so
+     * what is sent or computed in it has no effect.
+     */
     Definedness inEndedRounds(int round, Definedness each) {
         return upTo(Limits.ROUNDS - 2, round, each);
     }

@@ -186,7 +186,7 @@ public final class Causes {
         return Explanation.brief(report, claim, alike, replays);
     }
 
-    /** The same in one line, without a newline. */
+    /** Why a claim does not hold, in one line without a newline. */
     public String line(ClaimReport claim, Replays replays) {
         return Explanation.line(report, claim, replays);
     }

@@ -59,7 +59,7 @@ record Affine(List<BigInteger> factors) {
                 .with(CONSTANT, floor(factor(CONSTANT), divisor));
     }
 
-    /** The same number, said of a phase that is one larger. */
+    /** This number, expressed in terms of a phase that is one larger. */
     Affine inNextPhase() {
         return with(CONSTANT, factor(CONSTANT).subtract(factor(PHASE)));
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * That a sum is at least 0.
+ * A linear inequality: a sum is at least 0.
  *
  * @param provided another sum that must be known to be at least 0 for this to hold
  */

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An obligation about an operation that can fail.
+ * An obligation about an operation that can fail, which an auxiliary invariant may close.
  *
  * @param functions those that the operation and the path to it read
  */

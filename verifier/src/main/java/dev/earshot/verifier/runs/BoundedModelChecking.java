@@ -75,7 +75,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         return search(query, found, () -> false);
     }
 
-    /** The same engine, which asks before each size whether to stop. */
+    /** A view of this engine that asks before each size whether to stop. */
     Engine until(BooleanSupplier needless) {
         return (query, found) -> search(query, found, needless);
     }

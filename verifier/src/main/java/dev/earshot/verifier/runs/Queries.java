@@ -26,7 +26,7 @@ import java.util.Set;
 final class Queries {
     /** The state budget of the first exploration, as a multiple of {@link Options#states}; these states need no clocks. */
     private static final long FIRST = 20;
-    /** The same multiple once something has failed. */
+    /** The state budget of an exploration once something has failed, as a multiple of {@link Options#states}. */
     private static final long DEEP = 100;
     /** Once a claim is refuted, a group gets no more states than this. */
     private static final long STATES_ONCE_REFUTED = 10_000;

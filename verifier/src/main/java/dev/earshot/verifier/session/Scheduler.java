@@ -65,7 +65,7 @@ public final class Scheduler implements AutoCloseable {
         return task;
     }
 
-    /** The same for a task that may have run already. */
+    /** Queues an existing task for an idle thread. The task may have run already. */
     public void queue(FutureTask<?> task) {
         workers.queue(task, Workers.Rank.LATER);
     }

@@ -33,7 +33,7 @@ public record Evidence(List<Script> parts, List<Derivation> derivations) {
         return of(prover, certificate, UnaryOperator.identity());
     }
 
-    /** The same, had the reduction made each clause with this change. */
+    /** The evidence that the proof would have if the reduction had made each clause with this change. */
     static Evidence of(Prover prover, Certificate certificate, UnaryOperator<Clause> change) {
         List<Script> parts = new ArrayList<>();
         List<Derivation> derivations = new ArrayList<>();

@@ -191,7 +191,7 @@ public final class ProofSearch {
             this(prover, sequent, Strategy.TABLE);
         }
 
-        /** The same with other strategies than the usual ones. */
+        /** A proof that has not begun, and uses these strategies in place of {@link Strategy#TABLE}. */
         @SuppressWarnings("exports")
         public Goal(Prover prover, Sequent sequent, List<Strategy> table) {
             this.table = table;
@@ -225,7 +225,10 @@ public final class ProofSearch {
             return prove(small, patience, () -> true);
         }
 
-        /** The same, with long attempts only if they are allowed once the short ones have failed. */
+        /**
+         * As {@link #prove(SmallGroups, Patience)}, but makes long attempts only if {@code mayGoOn} allows them
+         * once the short ones have failed.
+         */
         public Outcome prove(SmallGroups small, Patience patience, BooleanSupplier mayGoOn) {
             if (small.refuted().isPresent()) {
                 return small.refuted().get();

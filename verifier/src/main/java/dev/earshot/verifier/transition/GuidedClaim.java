@@ -67,7 +67,7 @@ public record GuidedClaim(Kind kind, String name, CodePlace where, List<At> at, 
         return kind == Kind.STEP && guidance().isLemma();
     }
 
-    /** The same claim with other guidance. */
+    /** This claim with other guidance. */
     public GuidedClaim guided(Guidance other) {
         return new GuidedClaim(kind, name, where, at, other);
     }

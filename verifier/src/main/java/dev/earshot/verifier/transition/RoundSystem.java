@@ -98,15 +98,15 @@ public record RoundSystem(
     }
 
     /**
-     * The same with only those stated invariants that have one of these names. Those about null references stay, since
-     * the formulas have been simplified by them.
+     * This system with only those stated invariants that have one of these names. The invariants about null
+     * references stay, since the formulas have been simplified by them.
      */
     public RoundSystem withInvariants(Set<String> names) {
         return claiming(each -> !each.isInvariant() || names.contains(each.name()), terminations);
     }
 
     /**
-     * The same with only those claims and terminations that have one of these names, and with all invariants and
+     * This system with only those claims and terminations that have one of these names, and with all invariants and
      * lemmas, on which they rest.
      */
     public RoundSystem withClaims(Set<String> names) {
@@ -117,7 +117,10 @@ public record RoundSystem(
                         .toList());
     }
 
-    /** The same where every proof may use every invariant, and lemmas are plain step claims. Witnesses stay. */
+    /**
+     * This system without guidance: every proof may use every invariant, and lemmas are plain step claims.
+     * Witnesses stay.
+     */
     public RoundSystem unguided() {
         UnaryOperator<GuidedClaim> plain =
                 claim -> claim.guided(claim.guidance().witnessesOnly());
@@ -131,12 +134,12 @@ public record RoundSystem(
         return claiming(claims.stream().map(plain).toList(), chains);
     }
 
-    /** The same with more claims. */
+    /** This system with more claims. */
     public RoundSystem with(List<GuidedClaim> more) {
         return claiming(Stream.concat(claims.stream(), more.stream()).toList(), terminations);
     }
 
-    /** The same with more invariants that the author did not state. */
+    /** This system with more invariants that the author did not state. */
     public RoundSystem withFound(List<GuidedClaim> more) {
         List<GuidedClaim> found =
                 Stream.concat(presence.stream(), more.stream()).toList();

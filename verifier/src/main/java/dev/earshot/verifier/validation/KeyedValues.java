@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Between collections and what functions yield. */
+/** Converts between Java collections and the values of the functions that represent them in a structure. */
 @NullMarked
 final class KeyedValues {
     private static final int LONGEST = 10_000;
@@ -102,7 +102,7 @@ final class KeyedValues {
         return parts;
     }
 
-    /** The same of a value that is made of terms. */
+    /** The elements of a collection that is made of terms; for a map, its keys and values in turn. */
     static List<@Nullable Object> parts(
             JavaValues.Reading reading, Datum.Keyed keyed, BiFunction<Term, Map<Var, Value>, Value> values) {
         List<@Nullable Object> parts = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * @param name that of the round or the statement
  * @param round the place of the round in the phase; empty for a statement
  * @param read the system as the code says it, with no other statement
- * @param proved the same in the form that is proved
+ * @param proved that system in the form that is proved
  */
 @NullMarked
 public record Part(String name, OptionalInt round, RoundSystem read, RoundSystem proved) {

@@ -60,7 +60,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
      * A check that has not begun.
      *
      * @param read the system as the code says it
-     * @param simplified the same after simplification
+     * @param simplified the system after simplification
      * @param proved the system that the obligations are of, with the invariants that were found
      */
     public PremiseCheck(

@@ -27,7 +27,7 @@ public final class Polls {
         return of(Hasty::new);
     }
 
-    /** The same, where it listens for long enough. */
+    /** A poll whose coordinator needs more than two thirds, and listens for long enough. */
     public static Protocol<?> patient() {
         return of(TwoThirds::new);
     }

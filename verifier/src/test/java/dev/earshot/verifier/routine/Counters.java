@@ -73,7 +73,7 @@ final class Counters {
         }
     }
 
-    /** The same with clocks that start near 0. */
+    /** Lamport clocks that start from inputs near 0. */
     static final class LamportFromSmallInput extends Lamport {
         @Override
         protected void init(Integer input) {
@@ -227,7 +227,7 @@ final class Counters {
         }
     }
 
-    /** The same with a record for each process. */
+    /** Counts missed messages, with a record for each process. */
     static class Peers extends OneRound {
         enum Status {
             UP,

@@ -93,7 +93,7 @@ final class Thresholds {
         return new Sequent("thresholds", known, new Labelled("goal", goal.apply(least - 1)));
     }
 
-    /** The same with a bound that is larger by one, and true in the round. */
+    /** The sequent of {@link #wrong} with a bound that is larger by one, and true in the round. */
     Sequent weaker() {
         return wrong().withGoal("goal", goal.apply(least));
     }

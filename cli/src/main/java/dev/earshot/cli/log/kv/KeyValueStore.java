@@ -21,7 +21,7 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
     /** No further operation runs once the replies have this many bytes, because sessions store answers. */
     private static final int ANSWER_BYTES = 1 << 18;
 
-    /** The same for their effort, once the state is of version 2. */
+    /** No further operation runs once those before it have taken this many steps, in a state of version 2. */
     private static final int COMMAND_STEPS = Effort.STEPS / 16;
 
     /**

@@ -100,7 +100,7 @@ public record Reply(List<byte[]> parts, long size) {
         return elements;
     }
 
-    /** The same with the nulls of RESP3. */
+    /** This reply with the nulls of RESP3. */
     public Reply inResp3() {
         if (type() != '*') {
             return isNil() ? NULL : this;

@@ -3,8 +3,8 @@ package dev.earshot.cli.log.resp;
 import java.util.ArrayDeque;
 
 /**
- * The bytes of answers and new values that may be in flight, so that the log omits no answer and the store stays near
- * its limit. Requests get them in turn.
+ * Limits the bytes of answers and new values in flight, so that the log omits no answer and the store stays near its
+ * limit. Requests get them in turn.
  */
 final class Allowance {
     static final int BYTES =

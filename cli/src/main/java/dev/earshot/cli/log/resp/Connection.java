@@ -40,7 +40,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** About what a word of a request takes on the heap beyond its weight. */
     private static final int WORD_BYTES = 32;
 
-    /** The same once it is a key or a value in the store. */
+    /** About what a word takes on the heap beyond its weight, once it is a key or a value in the store. */
     private static final int STORED_WORD_BYTES = 80;
 
     /** A run that adds less to the store needs no allowance, since the connections are limited. */

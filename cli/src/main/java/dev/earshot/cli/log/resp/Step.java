@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** What a request asks for. */
+/** What the server does for one request: run an operation in the store, or reply by itself. */
 sealed interface Step {
     /** The client's reply, once its turn has come. It takes the store's next reply if it needs one. */
     Reply replyFrom(Iterator<Reply> stored);
@@ -93,7 +93,7 @@ sealed interface Step {
         return refusal("ERR " + arity(command));
     }
 
-    /** The same where Redis finds it only when the command runs. */
+    /** The error for a wrong number of arguments, where Redis finds that only when the command runs. */
     static Step wrongArityLater(String command) {
         return error("ERR " + arity(command));
     }

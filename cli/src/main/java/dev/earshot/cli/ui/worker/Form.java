@@ -35,7 +35,7 @@ public record Form(Map<String, String> fields) implements Serializable {
         return new Form(fields);
     }
 
-    /** The same with one more field, or another value of it. */
+    /** A copy with one more field, or with another value of that field. */
     public Form with(String name, Object value) {
         Map<String, String> more = new HashMap<>(fields);
         more.put(name, value.toString());

@@ -139,7 +139,7 @@ final class Loaded {
         return List.copyOf(texts);
     }
 
-    /** The same run as one in which nobody stops. */
+    /** This run as one in which nobody stops. */
     Loaded unobserved() {
         return draft.equals(draft.unobserved()) ? this : new Loaded(protocol, draft.unobserved(), progress);
     }

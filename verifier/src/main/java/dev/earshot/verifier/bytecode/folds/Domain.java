@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity if not empty, values that agree on these terms are one element, as the holders of a value are in a set
  */
 public record Domain(List<Var> variables, Term member, List<Term> identity, Ranking order) {
-    /** The same elements over other variables, with the values of the former ones. */
+    /** A domain's elements over other variables, with the values of the former variables. */
     public record Restated(Domain domain, Map<Var, Term> values) {
         public Term of(Term term) {
             return Rewriting.substitute(term, values);
@@ -203,7 +203,7 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
         return variables.size() == 1 && variables.get(0).sort() == Sort.PID;
     }
 
-    /** The same elements, each represented by its first holder. */
+    /** This domain's elements, each represented by its first holder. */
     public Domain withoutRepeats() {
         if (identity.isEmpty()) {
             return this;

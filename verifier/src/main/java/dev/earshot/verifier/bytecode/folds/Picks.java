@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Names the first element of a domain by mailbox operators. One instance serves one traversal, and so one order. */
+/**
+ * Expresses the first element of a fold's domain by mailbox operators. One instance serves one traversal, and so
+ * one order.
+ */
 public final class Picks {
     /** Declares operators. */
     public interface Operators {

@@ -25,7 +25,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
-/** Makes collections, and hands their methods to the right kind. */
+/** Reads the constructors and factories of collections, and dispatches their methods by the kind of collection. */
 final class Containers {
     private Containers() {}
 

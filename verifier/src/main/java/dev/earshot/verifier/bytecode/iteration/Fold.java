@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The iterations of a loop over one run. The body is read for an arbitrary element and a symbolic state, which gives
+ * The iterations of a loop over one range. The body is read for an arbitrary element and a symbolic state, which gives
  * recurrences. Once they are solved, it is read again on the states that can occur, which gives its obligations.
  */
 final class Fold {

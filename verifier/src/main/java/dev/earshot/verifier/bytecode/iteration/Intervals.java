@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Intervals of integers as runs. One of unknown length is indexed by processes, so that it can be counted. */
+/**
+ * Intervals of integers as ranges of elements. One of unknown length is indexed by processes, so that it can be
+ * counted.
+ */
 final class Intervals {
     private static final int LONGEST = 256;
     private static final int MOST_EXCESS = 4;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Type;
 
-/** Reads a model in place of a method of the JDK. */
+/** Reads a call of the JDK by inlining its model, a plain Java method that does what the original does. */
 final class Models {
     private Models() {}
 

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The operations on sequences that need no fold. */
+/** The operations on ranges of elements that need no fold, such as counting, reversing and concatenating. */
 final class Sequences {
     /** The largest k for which "at most k different values" is stated without counting. */
     private static final int FEW = 3;

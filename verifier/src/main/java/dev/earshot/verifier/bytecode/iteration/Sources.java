@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The elements of whatever can be iterated, as runs. */
+/** Gives the elements of whatever can be iterated, as a list of ranges. */
 final class Sources {
     /** Elements that depend on the state in which they are asked for. */
     interface Lazy {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Methods that are admitted alike.
+ * A row of the table of library methods: methods that are admitted with equal traits.
  *
  * @param owners simple names of classes. Subtypes inherit their instance methods; {@code function} stands for all of
  *     {@code java.util.function}

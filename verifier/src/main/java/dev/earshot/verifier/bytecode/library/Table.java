@@ -1,6 +1,9 @@
 package dev.earshot.verifier.bytecode.library;
 
-/** The rows, as {@code owners: methods: traits}. The first that matches a call counts. */
+/**
+ * The library methods that code may call, in rows of the form {@code owners: methods: traits}. The first row that
+ * matches a call counts.
+ */
 final class Table {
     static final String ROWS = """
             RoundProcess: n id round phase rotating position inTurn left right

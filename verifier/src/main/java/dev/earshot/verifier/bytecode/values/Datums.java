@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Takes data apart. */
+/** Lists the parts of a symbolic value. */
 @NullMarked
 public final class Datums {
     private Datums() {}

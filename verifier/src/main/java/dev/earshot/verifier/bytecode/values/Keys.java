@@ -79,7 +79,7 @@ public final class Keys {
                 Terms.and(equal(own, key), at.apply(in.has())), in.value().map(at));
     }
 
-    /** The same collection over other key variables, which can stand for each of its keys. */
+    /** Rewrites the collection over other key variables, which can stand for each of its keys. */
     public static Datum.Keyed over(Datum.Keyed keyed, Datum pattern) {
         Found found = find(keyed, parts(pattern, false));
         return new Datum.Keyed(

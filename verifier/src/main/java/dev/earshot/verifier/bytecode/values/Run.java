@@ -27,7 +27,7 @@ public record Run(Domain domain, Val element) {
         return new Run(restated.domain(), Substitutions.in(element, restated.values()));
     }
 
-    /** The same over variables that no other term mentions. */
+    /** This range over variables that no other term mentions. */
     public Run apart() {
         return as(domain.another());
     }

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What is assumed of the runs of an algorithm, and the one claim that something is never true. A counterexample to it
- * reaches that.
+ * A specification with an algorithm's assumptions and a single claim: that some condition is never true. A
+ * counterexample to that claim reaches the condition.
  *
  * @param name that of the claim
  * @hidden

@@ -182,7 +182,7 @@ final class Clause {
                         body.free().contains(Grammar.P) ? body : Rewriting.substitute(body, Grammar.Q, Grammar.P)));
     }
 
-    /** The same for formulas that differ only in the order of operands, or in that of p and q. */
+    /** A key that is equal for formulas that differ only in the order of operands, or in that of p and q. */
     static String key(Term term) {
         return Collections.min(List.of(key(term, Grammar.P), key(term, Grammar.Q)));
     }

@@ -310,7 +310,7 @@ final class Induction implements AutoCloseable {
                         .filter(n -> !tooLarge.containsValue(n)));
     }
 
-    /** The same for the next group in size, which takes much longer. */
+    /** As {@link #failsInAnotherGroup}, for the next larger group, which takes much longer. */
     boolean failsInLargerGroup(Goal goal) {
         return failsIn(goal, Stream.of(4, Math.min(View.LARGEST_GROUP, Collections.max(groups) + 1)));
     }

@@ -29,7 +29,7 @@ public final class Outlines {
         return new Outlines(bind.variable()).of(bind.body());
     }
 
-    /** The same in every JVM, and largest for a term without the variable. */
+    /** The term's outline, which is equal in every JVM, and largest for a term without the variable. */
     public int of(Term term) {
         return term.free().contains(element) ? known.of(term, this::hash) : Integer.MAX_VALUE;
     }

@@ -24,7 +24,7 @@ public record Rule(String name, Term matrix, List<List<Term>> patterns) {
         return new Rule(name, matrix, List.of(List.of(pattern)));
     }
 
-    /** The same formula with another pattern. */
+    /** This formula with another pattern. */
     Rule on(Term... pattern) {
         return of(name, matrix, pattern);
     }

@@ -185,7 +185,7 @@ public record Strategy(
         BY_SOLVER,
         /** Each case is a leaf, in which its witnesses are constants. */
         SPLIT,
-        /** The same, but no witness is guessed for the goal. */
+        /** As {@link #SPLIT}, but no witness is guessed for the goal. */
         UNGUESSED
     }
 }

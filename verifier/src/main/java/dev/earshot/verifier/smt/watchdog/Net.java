@@ -45,8 +45,9 @@ public final class Net {
     }
 
     /**
-     * The same with a reminder, which runs now and then while the call lasts. If the caller is interrupted, the call is
-     * asked to stop and gets its grace period; the interrupt stays set.
+     * As {@link #caught(Callable, Duration, Runnable, Duration)}, with a reminder that runs now and then while the
+     * call lasts. If the caller is interrupted, the call is asked to stop and gets its grace period; the interrupt
+     * stays set.
      */
     public static <T> Optional<T> caught(
             Callable<T> call, Duration time, Runnable stop, Duration grace, Runnable reminder) {

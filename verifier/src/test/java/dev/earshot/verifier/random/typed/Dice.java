@@ -14,7 +14,7 @@ final class Dice {
                             + " echo update and not let select größe $x")
                     .split(" "));
 
-    /** The same for types, and few enough that several types get one name. */
+    /** Legal names of types that the verifier or SMT-LIB also use; so few that several types get one name. */
     private static final List<String> TYPES =
             List.of("PID", "Int", "Bool", "Real", "Array", "Seq", "SET", "Value", "Kind", "None", "Some", "Unit");
 
@@ -57,7 +57,7 @@ final class Dice {
         return unused(MEMBERS, taken);
     }
 
-    /** The same for a type. */
+    /** A name for a type, which is added to those taken. */
     String type(Set<String> taken) {
         return unused(TYPES, taken);
     }
