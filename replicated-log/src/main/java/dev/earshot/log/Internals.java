@@ -67,11 +67,6 @@ public final class Internals {
         return log.open.replica().level();
     }
 
-    /** The thread of a host. It takes NIO channels, unless the host is of a local group. */
-    public static EventLoop loop(LogHost host) {
-        return host.shell.loop().events();
-    }
-
     /** Whether the process has a file descriptor to spare for this client of another port. It counts until it is closed. */
     public static boolean admits(Channel client) {
         return Descriptors.OF_PROCESS.take(client, Descriptors.Use.OTHER_PORT);

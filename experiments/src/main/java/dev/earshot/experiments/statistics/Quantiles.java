@@ -36,11 +36,6 @@ public final class Quantiles {
         return new Quantiles(sorted);
     }
 
-    /** How many values there are. */
-    public int count() {
-        return sorted.length;
-    }
-
     /** The smallest value that at least this fraction of the values does not exceed, {@code 0 < part <= 1}. */
     public double at(double part) {
         if (!(part > 0 && part <= 1)) {

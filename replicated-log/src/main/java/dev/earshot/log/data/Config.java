@@ -38,12 +38,6 @@ public record Config(List<Seat> seats, String leader, long epoch) {
         return voters;
     }
 
-    /** Whether the member with this disk votes. */
-    public boolean isVoter(String name, long disk) {
-        Seat seat = seat(name);
-        return seat != null && seat.role() == Seat.Role.VOTER && seat.disk() == disk;
-    }
-
     /** This configuration under the given leader. A change of leader begins a new epoch. */
     public Config ledBy(String name) {
         return name.equals(leader) ? this : new Config(seats, name, epoch + 1);

@@ -268,11 +268,6 @@ public final class Wire {
         TEXT.write(greeting, out);
     }
 
-    /** A process and what it runs, as a text. */
-    public String owner(int process) {
-        return "p" + process + " of " + identity.text();
-    }
-
     static Greeting readGreeting(String expected, ByteReader in) {
         readVersion(in, VERSION);
         Greeting found = new Greeting(TEXT.read(in));
@@ -282,7 +277,7 @@ public final class Wire {
         return found;
     }
 
-    /** How {@link #owner} begins, whatever the process runs. */
+    /** Names a process of a group in messages. */
     public static String owner(int process, String group) {
         return "p" + process + " of '" + group + "'";
     }

@@ -32,8 +32,6 @@ public class ClassPathLoader extends URLClassLoader {
     private static final String MODEL = RoundProcess.class.getPackageName() + ".";
     private static final String SUFFIX = ".class";
 
-    private final Set<String> requested = ConcurrentHashMap.newKeySet();
-
     /** A loader of these folders and jars. */
     public ClassPathLoader(String name, URL[] places, @Nullable ClassLoader parent) {
         super(name, places, parent);
@@ -42,11 +40,6 @@ public class ClassPathLoader extends URLClassLoader {
     /** The resource name of a class file, as in {@code a/B$C.class}. */
     public static String fileOf(String className) {
         return className.replace('.', '/') + SUFFIX;
-    }
-
-    /** The resource names of all classes and files that this loader was asked for so far, found or not. */
-    public final Set<String> requested() {
-        return new TreeSet<>(requested);
     }
 
     /** How reports name a folder or jar of this loader. */
@@ -61,21 +54,18 @@ public class ClassPathLoader extends URLClassLoader {
 
     @Override
     public final @Nullable URL getResource(String name) {
-        requested.add(name);
         URL own = name.replace('/', '.').startsWith(CATALOGUE) ? findResource(name) : null;
         return own != null ? own : super.getResource(name);
     }
 
     @Override
     public final @Nullable InputStream getResourceAsStream(String name) {
-        requested.add(name);
         byte[] bytes = read(name);
         return bytes == null ? null : new ByteArrayInputStream(bytes);
     }
 
     @Override
     protected final Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        requested.add(fileOf(name));
         if (name.startsWith(MODEL)) {
             requireNoCopy(name);
         }

@@ -143,23 +143,14 @@ public final class ConstantPool {
         return Arrays.stream(texts).anyMatch(text -> text != null && text.contains(part));
     }
 
-    /** All classes, and perhaps strings that are not class names. */
-    public Set<String> all() {
-        return names(index -> true);
-    }
-
     /**
      * The classes that are named, and perhaps strings that are not class names. It leaves out the enclosing classes
      * that are only listed (4.7.6), and not used.
      */
     public Set<String> used() {
-        return names(index -> used.contains(index) || !own.startsWith(texts[classes[index]] + "$"));
-    }
-
-    private Set<String> names(IntPredicate counts) {
         Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < classes.length; i++) {
-            if (classes[i] > 0 && counts.test(i)) {
+            if (classes[i] > 0 && (used.contains(i) || !own.startsWith(texts[classes[i]] + "$"))) {
                 names.add(texts[classes[i]]);
             }
         }

@@ -282,11 +282,6 @@ public final class Terms {
         return Shapes.select(record, component);
     }
 
-    /** The component of a record at a position, counted from 0. */
-    public static Term select(Term record, int index) {
-        return Shapes.select(record, index);
-    }
-
     /** The absent option. */
     public static Term none(Sort.Option sort) {
         return Shapes.none(sort);

@@ -16,7 +16,6 @@ import java.util.TreeSet;
  */
 final class ClassCode {
     private static final int MAGIC = 0xcafebabe;
-    private static final int ABSTRACT = 0x400;
 
     /** A method as another class names it. */
     record Signature(String owner, String name, String descriptor) {}
@@ -54,10 +53,6 @@ final class ClassCode {
             return 31 * (31 * owner.hashCode() + name.hashCode()) + descriptor.hashCode();
         }
 
-        boolean isAbstract() {
-            return (access & ABSTRACT) != 0;
-        }
-
         boolean isConstructor() {
             return name.equals("<init>");
         }
@@ -77,7 +72,6 @@ final class ClassCode {
 
     private String name;
     private final List<Method> methods = new ArrayList<>();
-    private final Set<String> mentioned = new TreeSet<>();
 
     /** Reads a class file. */
     ClassCode(byte[] bytes) throws IOException {
@@ -105,18 +99,8 @@ final class ClassCode {
         }
     }
 
-    /** Its name, with slashes. */
-    String name() {
-        return name;
-    }
-
     List<Method> methods() {
         return methods;
-    }
-
-    /** The classes that it names anywhere. */
-    Set<String> mentioned() {
-        return mentioned;
     }
 
     private void pool() throws IOException {
@@ -142,11 +126,6 @@ final class ClassCode {
                     first[i] = file.readUnsignedShort();
                     second[i] = file.readUnsignedShort();
                 }
-            }
-        }
-        for (int i = 1; i < count; i++) {
-            if (tags[i] == 7) {
-                mentioned.add(text(first[i]));
             }
         }
     }

@@ -103,9 +103,4 @@ public final class Unrolling {
         }
         return function.name().substring(0, function.name().length() - 1);
     }
-
-    /** The value of a function at one moment of a run found. */
-    public static Map<List<Value>, Value> table(Structure run, Function function, int moment) {
-        return run.table(at(function, moment));
-    }
 }

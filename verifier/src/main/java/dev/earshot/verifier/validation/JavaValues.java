@@ -189,29 +189,18 @@ public final class JavaValues {
     }
 
     /**
-     * The object that the process, one of n, has at the moment, given what the functions of the layout yield. Its
+     * The object at the moment in a group of n, given what the functions of the layout yield for these arguments. Its
      * records are what their constructors make of that.
      */
-    public static Object read(Layout layout, Values values, int n, int process, Tense moment) {
-        return read(layout, values, n, List.of(new Value.Process(process)), moment);
-    }
-
-    /** The same for the arguments that the functions of the layout take. */
     public static Object read(Layout layout, Values values, int n, List<Value> at, Tense moment) {
         return new Reading(JavaValues::usual, JavaValues::record, n).read(layout, values, at, moment);
     }
 
     /**
-     * The object that holds exactly what the functions of the layout yield.
+     * The object at the moment, with the keys of collections from the structure.
      *
-     * @throws Rejected if a constructor makes no such record
-     */
-    public static Object readExactly(Layout layout, Values values, int n, List<Value> at, Tense moment) {
-        return new Reading(JavaValues::usual, JavaValues::exactly, n).read(layout, values, at, moment);
-    }
-
-    /**
-     * As {@link #read} or {@link #readExactly}, with the keys of collections from the structure.
+     * @param exactly whether its records hold exactly what the functions of the layout yield
+     * @throws Rejected if they must, and a constructor makes no such record
      */
     public static Object read(
             Layout layout, Values values, Structure keys, List<Value> at, Tense moment, boolean exactly) {

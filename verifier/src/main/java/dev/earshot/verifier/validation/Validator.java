@@ -149,11 +149,6 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             List<Way> open,
             int passedOver,
             int leftOut) {
-        /** All cases. */
-        public int cases() {
-            return random + given;
-        }
-
         /** Copies the lists. */
         public Result {
             open = List.copyOf(open);
