@@ -14,7 +14,11 @@
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId></dependency>
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId></dependency>
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId>
+      <!-- Databind is named below, and a pom does not belong in lib -->
+      <exclusions><exclusion><groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-replicated-log</artifactId></dependency>
@@ -26,7 +30,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency>

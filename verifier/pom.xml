@@ -20,12 +20,12 @@
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId></dependency>
     <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></dependency>
-    <!-- Jackson comes with specs: named here, it would override the version of an application -->
+    <!-- Jackson comes with specs and this pom: named here, it would override the version of an application -->
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <!-- for users' tests, who bring it along -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.eclipse.jdt</groupId><artifactId>ecj</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.contrastsecurity</groupId><artifactId>java-sarif</artifactId><scope>test</scope></dependency>
   </dependencies>

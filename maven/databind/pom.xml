@@ -10,7 +10,7 @@
   <artifactId>earshot-databind</artifactId>
   <packaging>pom</packaging>
   <name>Earshot dependency on Jackson Databind</name>
-  <description>Jackson Databind, for builds that name this artifact. No module of Earshot depends on it.</description>
+  <description>Programs may rely on the Databind that the verifier brings. Maven takes the nearest version of an artifact, so this further level lets the version of an application's own libraries win.</description>
 
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

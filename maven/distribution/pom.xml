@@ -19,17 +19,13 @@
 
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId></dependency>
-    <!-- these are named so that they are built before the archive -->
+    <!-- these two are named so that they are built before the archive -->
     <dependency>
       <groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <groupId>dev.earshot</groupId><artifactId>earshot-akka</artifactId><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>compile</scope></dependency>

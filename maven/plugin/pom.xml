@@ -27,7 +27,10 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId></dependency>
+    <dependency>
+      <groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId>
+      <exclusions><exclusion><groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><scope>provided</scope></dependency>

@@ -38,8 +38,8 @@ build() {
     || fail "no Maven: '$mvn' is not on PATH; building Earshot takes Maven 3.8.7 or newer: install it, or set MVN to its mvn"
   printf 'earshot: building, once and after changes to the sources; the first time Maven fetches what it needs\n' >&2
   case $command in
-    install) goal='-Parchive -Dmaven.test.skip -pl maven/distribution -am package' ;;
-    new) goal='-Parchive -Dmaven.test.skip -Dmaven.javadoc.skip -pl maven/akka,maven/databind,maven/plugin -am package' ;;
+    install) goal='-Parchive -Dmaven.test.skip -pl maven/akka,maven/distribution -am package' ;;
+    new) goal='-Parchive -Dmaven.test.skip -Dmaven.javadoc.skip -pl maven/akka,maven/plugin -am package' ;;
     *) goal='-Dmaven.test.skip -Dmaven.javadoc.skip -pl cli -am package' ;;
   esac
   # as old as the start of the build, so that what is edited meanwhile counts as newer

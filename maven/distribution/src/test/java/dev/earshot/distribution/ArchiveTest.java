@@ -221,7 +221,8 @@ class ArchiveTest {
                         .map(jar -> Path.of(jar).getFileName().toString()))
                 .anyMatch(jar -> jar.startsWith("netty-handler-4.2."))
                 .anyMatch(jar -> jar.startsWith("jackson-core-"))
-                .noneMatch(jar -> jar.matches("(jackson-databind|snakeyaml|fastcsv)-.*"))
+                .anyMatch(jar -> jar.startsWith("jackson-databind-"))
+                .noneMatch(jar -> jar.matches("(snakeyaml|fastcsv)-.*"))
                 .isSubsetOf(prefix.resolve("lib/earshot/lib").toFile().list());
     }
 }

@@ -18,6 +18,10 @@
     <groupId>dev.earshot</groupId>
     <artifactId>earshot-verifier</artifactId>
     <scope>test</scope>
+    <!-- leaves the version of Jackson to your own libraries -->
+    <exclusions>
+      <exclusion><groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId></exclusion>
+    </exclusions>
   </dependency>
   <dependency>
     <groupId>org.junit.jupiter</groupId>
