@@ -44,7 +44,6 @@ class InferCommandTest {
                         .toArray(String[]::new));
     }
 
-    @Tag("medium")
     @Test
     void what_is_printed_of_private_state_makes_the_proof_once_it_is_pasted() throws IOException {
 

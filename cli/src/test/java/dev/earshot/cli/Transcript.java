@@ -75,7 +75,7 @@ final class Transcript {
 
     private String replay(String command, List<String> expected) {
         if (command.startsWith("mvn ") && !command.equals("mvn -q compile")) {
-            boolean tested = read(Repository.root().resolve(".ci/run")).lines().anyMatch(command::equals);
+            boolean tested = read(Repository.root().resolve(".ci/run")).lines().map(String::strip).anyMatch(command::equals);
             return tested && (expected.isEmpty() || expected.equals(List.of("…")))
                     ? ""
                     : "$ " + command + " is not a line of .ci/run, or is followed by more than a line …";

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is asked of a verification: some claims, or mistakes only; and what is told before the report. */
@@ -123,6 +124,7 @@ class AskedTest {
                 .hasMessage("Sinking has no claim \"values rise\"");
     }
 
+    @Tag("medium")
     @Test
     void who_wants_to_know_of_mistakes_only_gets_the_same_run_and_no_proof() {
         Report quick = verified(ToyBudget.options().quickly(), Set.of());

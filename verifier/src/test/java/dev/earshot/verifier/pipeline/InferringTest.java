@@ -110,6 +110,7 @@ class InferringTest {
         assertThat(searches).hasValue(0);
     }
 
+    @Tag("medium")
     @Test
     void nothing_is_searched_beside_a_refutation_or_where_the_stated_invariants_suffice() {
         assertThat(verifier()

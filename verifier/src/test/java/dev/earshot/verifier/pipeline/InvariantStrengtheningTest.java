@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search is not trusted: lemmas that a faulty one might give prove nothing. */
@@ -119,6 +120,7 @@ class InvariantStrengtheningTest {
                         List.of()));
     }
 
+    @Tag("medium")
     @Test
     void a_step_of_a_termination_is_proved_too_and_replaces_nothing_that_is_stated() {
         Term disarmed = formula(g -> g.none(p -> p.armed));

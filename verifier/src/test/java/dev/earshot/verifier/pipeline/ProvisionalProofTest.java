@@ -90,6 +90,7 @@ class ProvisionalProofTest {
         assertThat(obligations(verified(false))).singleElement().matches(ObligationReport::cached);
     }
 
+    @Tag("medium")
     @Test
     void a_proof_whose_small_groups_were_not_searched_is_neither_reported_nor_stored() {
         assertThat(obligations(verified(true)))
