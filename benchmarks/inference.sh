@@ -65,7 +65,7 @@ unit=$(for _ in 1 2 3; do
   echo "$cpu"
 done | sort -n | sed -n 2p)
 seconds=$(awk -v unit="$unit" -v limit="${LIMIT:-6}" 'BEGIN { print int(unit * limit) }')
-java -cp "$libraries" dev.earshot.benchmarks.inference.BareCatalogue protocols/src/main/java "$work"
+java -cp "$libraries" dev.earshot.benchmarks.inference.InvariantStripper protocols/src/main/java "$work"
 
 printf 'unit: %s CPU s, the median of three\n\n| row | algorithm | verdict | CPU, s | units |\n|---|---|---|--:|--:|\n' "$unit"
 for row in $rows; do

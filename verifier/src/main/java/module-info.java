@@ -46,10 +46,10 @@ open module dev.earshot.verifier {
     exports dev.earshot.verifier.variation to
             dev.earshot.cli;
 
-    uses dev.earshot.verifier.Backend;
+    uses dev.earshot.verifier.VerificationBackend;
 
-    provides dev.earshot.verifier.Backend with
+    provides dev.earshot.verifier.VerificationBackend with
             dev.earshot.verifier.pipeline.PipelineBackend;
     provides dev.earshot.specs.values.FieldLines with
-            dev.earshot.verifier.bytecode.classes.FieldUses;
+            dev.earshot.verifier.bytecode.classes.FieldLineLocator;
 }

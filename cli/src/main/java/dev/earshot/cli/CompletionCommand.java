@@ -4,7 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
 import picocli.AutoComplete;
 import picocli.CommandLine.Mixin;
@@ -26,7 +26,7 @@ final class CompletionCommand implements Command {
         this.spec = spec;
         // picocli reads a footer as a format string
         String earshot =
-                ShellWords.quoted(Launcher.command().orElse("./earshot")).replace("%", "%%");
+                ShellWords.quoted(LauncherScript.command().orElse("./earshot")).replace("%", "%%");
         spec.usageMessage().footer("", "Use it in the current shell:  source <(" + earshot + " completion)");
     }
 

@@ -30,7 +30,7 @@ public final class Main {
     private static final class Uncaught implements Thread.UncaughtExceptionHandler {
         private final Thread main;
         private final PrintStream err;
-        private final byte[] outOfMemory = (OutOfMemory.ERROR + "\n").getBytes(StandardCharsets.UTF_8);
+        private final byte[] outOfMemory = (OutOfMemoryReport.ERROR + "\n").getBytes(StandardCharsets.UTF_8);
         private final int badInput = Exit.BAD_INPUT.code();
 
         /** Released first, so that there is room to report. */
@@ -43,7 +43,7 @@ public final class Main {
 
         @Override
         public synchronized void uncaughtException(Thread thread, Throwable e) {
-            if (OutOfMemory.caused(e)) {
+            if (OutOfMemoryReport.caused(e)) {
                 reserve = null;
                 err.write(outOfMemory, 0, outOfMemory.length);
                 exit(badInput);

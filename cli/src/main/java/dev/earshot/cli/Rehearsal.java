@@ -34,9 +34,9 @@ final class Rehearsal {
 
     private static void unpackSolver() {
         try {
-            UnpackedSolver.write(
+            UncompressedZ3Jar.write(
                     Path.of(System.getProperty("java.class.path")),
-                    UnpackedSolver.folder(System.getProperty("os.name"), System.getProperty("os.arch")));
+                    UncompressedZ3Jar.folder(System.getProperty("os.name"), System.getProperty("os.arch")));
         } catch (IOException e) {
             // a read-only installation does without
             return;

@@ -69,8 +69,8 @@ public final class Shell {
                 | UnsupportedPlatformException e) {
             return refuse(console, e.getMessage());
         } catch (Throwable e) {
-            if (OutOfMemory.caused(e)) {
-                console.err().println(OutOfMemory.ERROR);
+            if (OutOfMemoryReport.caused(e)) {
+                console.err().println(OutOfMemoryReport.ERROR);
                 return Exit.BAD_INPUT.code();
             }
             Throwable thrown = ClassPath.original(e);

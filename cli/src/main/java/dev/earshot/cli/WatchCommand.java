@@ -2,8 +2,8 @@ package dev.earshot.cli;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.options.ClassFiles;
 import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.ClassPathSnapshot;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
@@ -64,7 +64,7 @@ final class WatchCommand implements Command {
         }
         ProofStore store = VerifyCommand.store(console);
         while (true) {
-            ClassFiles verified = ClassFiles.settled(places);
+            ClassPathSnapshot verified = ClassPathSnapshot.settled(places);
             Shell.run(console, command -> ((VerifyCommand) command).use(store), verify.toArray(String[]::new));
             console.err().println("waiting for class files to change; Ctrl-C ends");
             verified.awaitChange();

@@ -24,7 +24,7 @@ class ArchitectureTest {
             classes().should(new InitialisationOrder());
 
     @ArchTest
-    static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of("Listing$Parts"), Set.of()));
+    static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of("KeyScan$Parts"), Set.of()));
 
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
@@ -112,7 +112,7 @@ class ArchitectureTest {
             .and()
             .doNotHaveSimpleName("Rehearsal")
             .and()
-            .doNotHaveFullyQualifiedName("dev.earshot.cli.ui.worker.Worker")
+            .doNotHaveFullyQualifiedName("dev.earshot.cli.ui.worker.WorkbenchWorker")
             .should()
             .accessClassesThat()
             .belongToAnyOf(System.class);

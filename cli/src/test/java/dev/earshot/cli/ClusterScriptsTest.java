@@ -3,7 +3,7 @@ package dev.earshot.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.Sharding.Outcome;
+import dev.earshot.cli.ShardFixtures.Outcome;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class ClusterScriptsTest {
         }
 
         assertThat(Outcome.of(Ran.in(sharded, merge), sharded))
-                .isEqualTo(Outcome.of(Sharding.ran(whole, "experiment study.yaml --out results"), whole));
+                .isEqualTo(Outcome.of(ShardFixtures.ran(whole, "experiment study.yaml --out results"), whole));
         for (int status : List.of(0, 1, 3, 143)) {
             assertThat(started(task, variable, 0, status).waitFor()).isEqualTo(status == 1 ? 0 : status);
         }

@@ -30,11 +30,11 @@ import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
-import dev.earshot.specs.values.Container;
-import dev.earshot.verifier.bytecode.order.HashOrder;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.verifier.bytecode.order.HashOrderCheck;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -61,7 +61,8 @@ class CollectionsTest {
     private static final Protocol<Hoarder> HOARDER = Protocol.of(Hoarder::new);
     private static final List<Object> INPUTS = List.of(
             new ArrayList<>(List.of(32, 16)),
-            Container.named("linked-list", Comparators.STANDARD).make(ValueType.of(List.class), new Object[0]));
+            CollectionTraits.named("linked-list", ComparatorRegistry.STANDARD)
+                    .make(ValueType.of(List.class), new Object[0]));
 
     @TempDir
     Path folder;
@@ -154,12 +155,13 @@ class CollectionsTest {
     @Test
     void the_workbench_reads_back_the_text_of_each_field() {
         List<Field> fields = HOARDER.fields().fields();
-        Comparators comparators = Comparators.of(Hoarder::new, fields);
+        ComparatorRegistry comparators = ComparatorRegistry.of(Hoarder::new, fields);
         Object[] state = afterOneRound().values()[1];
 
         for (int f = 0; f < state.length; f++) {
             String text = ValueText.of(state[f], comparators);
-            Object read = ValueText.parse(text, Scope.of(Hoarder.class).field(fields.get(f)), 2, comparators, "it");
+            Object read =
+                    ValueText.parse(text, TypeResolver.of(Hoarder.class).field(fields.get(f)), 2, comparators, "it");
             assertThat(Content.key(read)).as(text).isEqualTo(Content.key(state[f]));
         }
     }
@@ -249,7 +251,7 @@ class CollectionsTest {
     @Test
     @Tag("medium")
     void an_order_that_differs_between_jvms_is_named() {
-        assertThat(HashOrder.warning(flood(0, spec -> {}))).isEmpty();
+        assertThat(HashOrderCheck.warning(flood(0, spec -> {}))).isEmpty();
         String flood = Flood.class.getName();
         assertThat(earshot("simulate " + flood + " -P fault=2 --n 2 --limit 20ms")
                         .err())
@@ -258,7 +260,7 @@ class CollectionsTest {
                         .err())
                 .startsWith("warning: in Flood.Step");
         for (int fault : List.of(2, 3)) {
-            assertThat(HashOrder.warning(flood(fault, spec -> {})))
+            assertThat(HashOrderCheck.warning(flood(fault, spec -> {})))
                     .contains(
                             "in Flood.Step, field first differs between JVMs, so runs cannot be replayed. The usual cause is iterating over Set.of, Set.copyOf, Map.of, Map.copyOf, or a hash table with enums in its keys. Sort the elements, or use a TreeSet, TreeMap or EnumMap.");
         }

@@ -1,7 +1,7 @@
 package dev.earshot.cli;
 
-import static dev.earshot.cli.Sharding.ran;
-import static dev.earshot.cli.Sharding.rewrite;
+import static dev.earshot.cli.ShardFixtures.ran;
+import static dev.earshot.cli.ShardFixtures.rewrite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

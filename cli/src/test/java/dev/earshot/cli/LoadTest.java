@@ -1,6 +1,6 @@
 package dev.earshot.cli;
 
-import static dev.earshot.cli.Sharding.ran;
+import static dev.earshot.cli.ShardFixtures.ran;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 

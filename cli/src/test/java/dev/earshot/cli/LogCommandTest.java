@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.cli.log.kv.KeyValueStore;
-import dev.earshot.cli.log.resp.Wire;
+import dev.earshot.cli.log.resp.RawRespClient;
 import dev.earshot.log.LogHost;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
@@ -181,7 +181,7 @@ class LogCommandTest {
     }
 
     private static String ask(List<String> row, String request) throws IOException {
-        try (Wire wire = new Wire(Integer.parseInt(row.get(1)))) {
+        try (RawRespClient wire = new RawRespClient(Integer.parseInt(row.get(1)))) {
             return wire.ask(request).get(0);
         }
     }

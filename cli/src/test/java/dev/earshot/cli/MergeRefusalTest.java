@@ -1,8 +1,8 @@
 package dev.earshot.cli;
 
-import static dev.earshot.cli.Sharding.ran;
-import static dev.earshot.cli.Sharding.rewrite;
-import static dev.earshot.cli.Sharding.shards;
+import static dev.earshot.cli.ShardFixtures.ran;
+import static dev.earshot.cli.ShardFixtures.rewrite;
+import static dev.earshot.cli.ShardFixtures.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

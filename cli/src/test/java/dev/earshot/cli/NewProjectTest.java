@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
-import dev.earshot.specs.loading.CompiledProtocols;
+import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -49,11 +49,11 @@ class NewProjectTest {
     @Test
     void every_algorithm_of_the_catalogue_is_copied_with_its_claims_and_compiles() throws Exception {
         try (URLClassLoader copies = compiled(Catalog.names())) {
-            assertThat(CompiledProtocols.in(List.of(folder.resolve("classes")), copies, name -> true))
+            assertThat(ProtocolScanner.in(List.of(folder.resolve("classes")), copies, name -> true))
                     .as("what the generated tests find")
-                    .filteredOn(it -> it.kind() != CompiledProtocols.Kind.ABSTRACT)
+                    .filteredOn(it -> it.kind() != ProtocolScanner.Kind.ABSTRACT)
                     .hasSizeGreaterThanOrEqualTo(Catalog.names().size())
-                    .filteredOn(it -> it.kind() != CompiledProtocols.Kind.PROTOCOL)
+                    .filteredOn(it -> it.kind() != ProtocolScanner.Kind.PROTOCOL)
                     .isEmpty();
             for (Entry entry : Catalog.entries()) {
                 Protocol<?> copy = Protocol.of(copies.loadClass("org.example.My" + entry.name()), entry.defaults(4));

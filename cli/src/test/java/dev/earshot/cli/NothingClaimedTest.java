@@ -19,7 +19,7 @@ class NothingClaimedTest {
     }
 
     private static String stating(String statements) {
-        return Planted.ALGORITHM.replace(
+        return PlantedClaim.ALGORITHM.replace(
                 "/*INSIDE*/",
                 "static class Claims implements Specification<Toy> { public void specify(Spec<Toy> spec) { "
                         + statements + " } }");

@@ -3,9 +3,9 @@ package dev.earshot.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.earshot.cli.Planted.Fate;
-import dev.earshot.cli.Planted.Kind;
-import dev.earshot.cli.Planted.Place;
+import dev.earshot.cli.PlantedClaim.Fate;
+import dev.earshot.cli.PlantedClaim.Kind;
+import dev.earshot.cli.PlantedClaim.Place;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -83,7 +83,7 @@ class PlantedClaimsTest {
             .flatMap(List::stream)
             .toList();
 
-    private static final Planted CORRECT = new Planted(Kind.FIRST_OF_TWO_AFTERS, Place.NESTED, true);
+    private static final PlantedClaim CORRECT = new PlantedClaim(Kind.FIRST_OF_TWO_AFTERS, Place.NESTED, true);
 
     private final Random random = new Random(SEED);
     private final SoftAssertions softly = new SoftAssertions();
@@ -99,7 +99,7 @@ class PlantedClaimsTest {
     @Tag("medium")
     @Test
     void a_false_claim_in_any_place_fails_a_sample() throws IOException {
-        for (Planted planted : compiled(Stream.of(Place.values()).map(this::anyKindIn))) {
+        for (PlantedClaim planted : compiled(Stream.of(Place.values()).map(this::anyKindIn))) {
             assertFails(planted, "sample @ -P k=1 --n 2 --rounds 200");
         }
     }
@@ -108,8 +108,8 @@ class PlantedClaimsTest {
     @Tag("slow")
     void every_mode_fails_on_some_false_claim_and_where_none_is_found() throws IOException {
         // the search for a state that no run reaches uses its whole budget
-        Stream<Planted> quick = eachKind().filter(it -> it.kind() != Kind.REACHABLE);
-        List<Planted> all = compiled(Stream.concat(Stream.of(anyKindIn(Place.DEEPER)), quick));
+        Stream<PlantedClaim> quick = eachKind().filter(it -> it.kind() != Kind.REACHABLE);
+        List<PlantedClaim> all = compiled(Stream.concat(Stream.of(anyKindIn(Place.DEEPER)), quick));
         for (String mode : Stream.concat(VERIFYING.stream(), MODES.stream()).toList()) {
             assertFails(all.get(0), mode);
             assertFails(any(all.subList(1, all.size())), mode);
@@ -121,7 +121,7 @@ class PlantedClaimsTest {
     @Test
     @Tag("heavy")
     void every_mode_fails_on_every_kind_and_every_place() throws IOException {
-        for (Planted planted : compiled(Stream.concat(
+        for (PlantedClaim planted : compiled(Stream.concat(
                 eachKind(),
                 Stream.of(Place.values())
                         .filter(place -> place.fate != Fate.CHECKED)
@@ -135,8 +135,8 @@ class PlantedClaimsTest {
     @Test
     @Tag("heavy")
     void every_kind_in_every_place_fails_some_mode() throws IOException {
-        for (Planted planted : compiled(Stream.of(Kind.values())
-                .flatMap(kind -> Stream.of(Place.values()).map(place -> new Planted(kind, place, false))))) {
+        for (PlantedClaim planted : compiled(Stream.of(Kind.values())
+                .flatMap(kind -> Stream.of(Place.values()).map(place -> new PlantedClaim(kind, place, false))))) {
             assertFails(planted, any(SEARCHING));
         }
     }
@@ -144,7 +144,7 @@ class PlantedClaimsTest {
     @Test
     @Tag("heavy")
     void the_same_claims_pass_where_they_are_true() throws IOException {
-        for (Planted planted : compiled(eachKind().map(it -> new Planted(it.kind(), it.place(), true)))) {
+        for (PlantedClaim planted : compiled(eachKind().map(it -> new PlantedClaim(it.kind(), it.place(), true)))) {
             assertPasses(planted, any(SEARCHING));
         }
         VARYING.forEach(mode -> assertPasses(CORRECT, mode));
@@ -154,7 +154,7 @@ class PlantedClaimsTest {
     @Test
     @Tag("slow")
     void a_verdict_names_its_rounds_in_every_format() throws IOException {
-        Planted.compile(folder, List.of(CORRECT));
+        PlantedClaim.compile(folder, List.of(CORRECT));
         for (String format : List.of("text", "text --obligations", "json", "junit", "sarif", "html")) {
             Ran ran = ask(CORRECT, "verify @ --cases 20 --format " + format);
 
@@ -166,8 +166,8 @@ class PlantedClaimsTest {
     @Test
     @Tag("slow")
     void merged_shards_do_not_pass_a_claim_that_no_run_came_to() throws IOException {
-        Planted late = new Planted(Kind.AFTER_THE_DECISION, Place.NESTED, false);
-        Planted.compile(folder, List.of(late));
+        PlantedClaim late = new PlantedClaim(Kind.AFTER_THE_DECISION, Place.NESTED, false);
+        PlantedClaim.compile(folder, List.of(late));
 
         assertPasses(late, "simulate @ -P k=1 --n 2 --runs 2 --out study --shard 0/1");
         assertFails(late, "merge study");
@@ -176,10 +176,10 @@ class PlantedClaimsTest {
     @Test
     @Tag("slow")
     void the_workbench_shows_no_proof_where_no_claim_is_found() throws IOException {
-        Planted deeper = anyKindIn(Place.DEEPER);
-        Planted.compile(folder, List.of(deeper));
+        PlantedClaim deeper = anyKindIn(Place.DEEPER);
+        PlantedClaim.compile(folder, List.of(deeper));
 
-        try (Served served = new Served(folder, deeper.className(), "--classpath", "classes")) {
+        try (ServedWorkbench served = new ServedWorkbench(folder, deeper.className(), "--classpath", "classes")) {
             served.post("verify", "branch=1");
             JsonNode outcome = served.status(
                             it -> !it.at("/verification/outcome").isEmpty())
@@ -191,19 +191,19 @@ class PlantedClaimsTest {
     }
 
     /** Takes turns among the places that are checked, so that each occurs. */
-    private Stream<Planted> eachKind() {
+    private Stream<PlantedClaim> eachKind() {
         List<Place> places = new ArrayList<>(List.of(Place.values()));
         places.removeIf(place -> place.fate != Fate.CHECKED);
         Collections.shuffle(places, random);
-        List<Planted> all = new ArrayList<>();
+        List<PlantedClaim> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            all.add(new Planted(kind, places.get(all.size() % places.size()), false));
+            all.add(new PlantedClaim(kind, places.get(all.size() % places.size()), false));
         }
         return all.stream();
     }
 
-    private Planted anyKindIn(Place place) {
-        return new Planted(any(List.of(Kind.values())), place, false);
+    private PlantedClaim anyKindIn(Place place) {
+        return new PlantedClaim(any(List.of(Kind.values())), place, false);
     }
 
     private <T> T any(List<T> all) {
@@ -211,32 +211,32 @@ class PlantedClaimsTest {
     }
 
     /** Each with a run to replay. */
-    private List<Planted> compiled(Stream<Planted> wanted) throws IOException {
-        List<Planted> some = wanted.toList();
-        Planted.compile(
+    private List<PlantedClaim> compiled(Stream<PlantedClaim> wanted) throws IOException {
+        List<PlantedClaim> some = wanted.toList();
+        PlantedClaim.compile(
                 folder,
                 Stream.concat(some.stream(), Stream.of(CORRECT)).distinct().toList());
         assertPasses(CORRECT, "simulate @ -P k=1 --n 2 --record @.json");
         String run = Files.readString(folder.resolve(CORRECT.className() + ".json"));
-        for (Planted each : some) {
+        for (PlantedClaim each : some) {
             Files.writeString(
                     folder.resolve(each.className() + ".json"), run.replace(CORRECT.className(), each.className()));
         }
         return some;
     }
 
-    private Ran ask(Planted planted, String mode) {
+    private Ran ask(PlantedClaim planted, String mode) {
         return Ran.in(folder, (mode.replace("@", planted.className()) + " --classpath classes").split(" "));
     }
 
-    private void assertPasses(Planted planted, String mode) {
+    private void assertPasses(PlantedClaim planted, String mode) {
         Ran ran = ask(planted, mode);
         softly.assertThat(ran.exit())
                 .as("seed %d, %s, %s:%n%s", SEED, planted, mode, ran.both())
                 .isZero();
     }
 
-    private void assertFails(Planted planted, String mode) {
+    private void assertFails(PlantedClaim planted, String mode) {
         Ran ran = ask(planted, mode);
         String slip = planted.place().isItself() ? "specify itself" : "More";
         boolean isRight = switch (planted.place().fate) {
@@ -262,7 +262,7 @@ class PlantedClaimsTest {
         return RUNNING.contains(mode) && kind == Kind.REACHABLE;
     }
 
-    private void assertFailsInJunit(Planted planted) throws IOException {
+    private void assertFailsInJunit(PlantedClaim planted) throws IOException {
         Verifier verifier = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create());
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {folder.resolve("classes").toUri().toURL()},

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.earshot.cli.log.resp.Wire;
+import dev.earshot.cli.log.resp.RawRespClient;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ class PreviousLogReleaseTest {
             awaitWrites(members);
             members.add(serve(OWN, "new", p));
             awaitWrites(members);
-            try (Wire wire = new Wire(members.get(2).port())) {
+            try (RawRespClient wire = new RawRespClient(members.get(2).port())) {
                 // both releases have format 2, so a mixed group refuses none of its commands
                 assertThat(wire.ask("MULTI", "SET taken " + p, "GETDEL taken", "EXEC"))
                         .containsExactly("+OK", "+QUEUED", "+QUEUED", "*2 +OK $1 " + p);
@@ -108,7 +108,7 @@ class PreviousLogReleaseTest {
         assertThat(new String(oldClient.getInputStream().readAllBytes(), UTF_8)).contains("RESULT answered=true ");
 
         // the planted fault
-        try (Wire wire = new Wire(members.get(0).port())) {
+        try (RawRespClient wire = new RawRespClient(members.get(0).port())) {
             wire.ask("DEL " + acknowledged.keySet().iterator().next());
         }
         assertThatThrownBy(() -> assertHasAllWrites(members.get(1))).hasMessageContaining("the acknowledged values");
@@ -122,7 +122,7 @@ class PreviousLogReleaseTest {
     }
 
     private void assertHasAllWrites(Member member) throws IOException {
-        try (Wire wire = new Wire(member.port())) {
+        try (RawRespClient wire = new RawRespClient(member.port())) {
             List<String> keys = List.copyOf(acknowledged.keySet());
             for (int from = 0; from < keys.size(); from += BATCH) {
                 List<String> batch = keys.subList(from, Math.min(from + BATCH, keys.size()));
@@ -150,7 +150,7 @@ class PreviousLogReleaseTest {
         String ready = process.inputReader(UTF_8).readLine();
         assertThat(ready).as(said(release + "-p" + p)).startsWith("p" + p + " serves on ");
         int port = Integer.parseInt(ready.substring(ready.lastIndexOf(':') + 1));
-        Wire wire = new Wire(port);
+        RawRespClient wire = new RawRespClient(port);
         Semaphore writes = new Semaphore(0);
         Thread client = new Thread(() -> write(wire, writes), "client of p" + p);
         client.setDaemon(true);
@@ -158,7 +158,7 @@ class PreviousLogReleaseTest {
         return new Member(process, port, client, writes);
     }
 
-    private void write(Wire wire, Semaphore writes) {
+    private void write(RawRespClient wire, Semaphore writes) {
         try (wire) {
             while (isWriting) {
                 long number = sent.incrementAndGet();

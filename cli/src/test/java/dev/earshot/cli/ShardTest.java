@@ -1,11 +1,11 @@
 package dev.earshot.cli;
 
-import static dev.earshot.cli.Sharding.ran;
-import static dev.earshot.cli.Sharding.rewrite;
-import static dev.earshot.cli.Sharding.shards;
+import static dev.earshot.cli.ShardFixtures.ran;
+import static dev.earshot.cli.ShardFixtures.rewrite;
+import static dev.earshot.cli.ShardFixtures.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.Sharding.Outcome;
+import dev.earshot.cli.ShardFixtures.Outcome;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;

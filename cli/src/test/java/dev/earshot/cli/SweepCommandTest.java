@@ -54,7 +54,7 @@ class SweepCommandTest {
     @Tag("medium")
     @Test
     void a_state_must_be_reached_with_values_of_the_grid() throws IOException {
-        Path classes = Javac.compiled(folder, "Toy", Planted.ALGORITHM.replace("/*INSIDE*/", """
+        Path classes = Javac.compiled(folder, "Toy", PlantedClaim.ALGORITHM.replace("/*INSIDE*/", """
                 static class Claims implements Specification<Toy> {
                     public void specify(Spec<Toy> spec) {
                         spec.constrain("small", p -> 1 <= p.k && p.k <= 2);

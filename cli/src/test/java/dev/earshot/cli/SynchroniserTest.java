@@ -108,7 +108,7 @@ class SynchroniserTest {
                 """);
 
         assertThat(ask("experiment e.yaml --out out --classpath "
-                                + folder.relativize(Javac.compiled(folder, "Toy", Planted.ALGORITHM)))
+                                + folder.relativize(Javac.compiled(folder, "Toy", PlantedClaim.ALGORITHM)))
                         .exit())
                 .isZero();
         assertThat(timeoutsOfFirstRun()).isBetween(140, 280);

@@ -1,6 +1,6 @@
 package dev.earshot.cli;
 
-import static dev.earshot.cli.Sharding.ran;
+import static dev.earshot.cli.ShardFixtures.ran;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -149,7 +149,7 @@ class TailTest {
     @Test
     @Tag("medium")
     void shards_of_real_time_runs_carry_histograms_and_rows() throws IOException {
-        Sharding.shards(
+        ShardFixtures.shards(
                 folder,
                 "experiment" + STEADY
                         + " --set engine=akka --set delay=none --set limit=10m --set warm-up=3 --set rows=instances --out o",

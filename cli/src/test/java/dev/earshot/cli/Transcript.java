@@ -47,7 +47,7 @@ final class Transcript {
 
     /** What is wrong with a block, or an empty string if its commands print what it says, or its diff applies. */
     String fault(Block block) {
-        return block.language().equals("diff") ? Edit.fault(block, folder) : replay(block);
+        return block.language().equals("diff") ? DiffBlock.fault(block, folder) : replay(block);
     }
 
     private String replay(Block block) {
@@ -75,7 +75,10 @@ final class Transcript {
 
     private String replay(String command, List<String> expected) {
         if (command.startsWith("mvn ") && !command.equals("mvn -q compile")) {
-            boolean tested = read(Repository.root().resolve(".ci/run")).lines().map(String::strip).anyMatch(command::equals);
+            boolean tested = read(Repository.root().resolve(".ci/run"))
+                    .lines()
+                    .map(String::strip)
+                    .anyMatch(command::equals);
             return tested && (expected.isEmpty() || expected.equals(List.of("…")))
                     ? ""
                     : "$ " + command + " is not a line of .ci/run, or is followed by more than a line …";

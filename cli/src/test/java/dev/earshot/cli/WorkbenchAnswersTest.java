@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WorkbenchAnswersTest {
-    private static String subject(Served served) throws IOException {
+    private static String subject(ServedWorkbench served) throws IOException {
         return served.post("status", "").at("/search/subject").asText();
     }
 
     @Test
     void a_bad_step_leaves_no_fault_and_a_search_says_if_its_run_was_edited(@TempDir Path folder) throws IOException {
-        try (Served served = new Served(folder, "OneThirdRule", "--no-verify")) {
+        try (ServedWorkbench served = new ServedWorkbench(folder, "OneThirdRule", "--no-verify")) {
             assertThat(served.post("view", "branch=1&at=20000").path("error").asText())
                     .isEqualTo("at is '20000'; give a whole number from 0 to 10000");
             assertThat(served.post("view", "branch=1").has("error")).isTrue();

@@ -43,8 +43,8 @@ class WorkbenchPageTest {
         }
     }
 
-    private Served shown(String... args) {
-        Served served = new Served(folder, args);
+    private ServedWorkbench shown(String... args) {
+        ServedWorkbench served = new ServedWorkbench(folder, args);
         browser.open(served.address());
         browser.idle();
         return served;
@@ -63,7 +63,7 @@ class WorkbenchPageTest {
     @Test
     void the_tutorial_s_run_is_built_by_hand_saved_replayed_and_compiled() throws Exception {
         Tutorial.compiled(folder, "MajorityVote");
-        try (Served served = shown("MajorityVote", "--classpath", "classes", "--no-verify")) {
+        try (ServedWorkbench served = shown("MajorityVote", "--classpath", "classes", "--no-verify")) {
             browser.click("[aria-label=Start]");
             browser.type("Input of p0", "1");
             browser.type("Input of p1", "0");
@@ -117,7 +117,7 @@ class WorkbenchPageTest {
                 Files.readString(Repository.root().resolve("docs/tutorial/tutorial/MajorityVote.java"))
                         .replace("Integer", "String")
                         .replace("one decides", "<img src=x> decides"));
-        try (Served served = shown("--classpath", "classes", "--no-verify")) {
+        try (ServedWorkbench served = shown("--classpath", "classes", "--no-verify")) {
             assertThat(served.post("view", "").get("branches")).isEmpty();
             browser.press("tutorial.MajorityVote");
             browser.keys("g");
@@ -154,7 +154,7 @@ class WorkbenchPageTest {
         Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
         Path next = folder.resolve("next");
         Tutorial.compiled(next, "TwoThirdsVote", "(?s)spec\\.termination\\(.*?;", "");
-        try (Served served = shown("TwoThirdsVote", "--classpath", "classes", "--no-infer")) {
+        try (ServedWorkbench served = shown("TwoThirdsVote", "--classpath", "classes", "--no-infer")) {
             assertThat(browser.text("[data-verdict=agreement] button")).contains("NOT INDUCTIVE");
             browser.click("[data-verdict=agreement] button");
             assertThat(browser.text("#invariants"))
@@ -190,7 +190,7 @@ class WorkbenchPageTest {
     void a_round_that_closes_too_early_is_shown_with_the_verdicts() throws IOException {
         String enough = "public boolean enough(Mailbox<Integer> in) { return in.isMajority(); }";
         Tutorial.compiled(folder, "TwoThirdsVote", "extends Round<Integer> \\{", "$0 " + enough);
-        try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
+        try (ServedWorkbench served = shown("TwoThirdsVote", "--classpath", "classes")) {
             served.status(it -> !it.at("/verification/outcome").isEmpty());
 
             browser.click("#verdicts summary");
@@ -203,7 +203,7 @@ class WorkbenchPageTest {
     @Test
     void inferred_invariants_are_shown_below_the_verdicts() throws IOException {
         Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
-        try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
+        try (ServedWorkbench served = shown("TwoThirdsVote", "--classpath", "classes")) {
             served.status(it -> !it.at("/verification/outcome").isEmpty());
             assertThat(served.post("status", "").at("/verification/activity").asText())
                     .matches("\\d+ of \\d+: finished .+");
@@ -217,7 +217,7 @@ class WorkbenchPageTest {
     @Tag("heavy")
     @Test
     void a_sequence_is_shown_with_the_fields_and_claims_of_its_parts() throws IOException {
-        try (Served served = shown("ConsensusCommit", "--no-verify")) {
+        try (ServedWorkbench served = shown("ConsensusCommit", "--no-verify")) {
             browser.press("+ Phase");
             arrow(1, 2, 0);
 

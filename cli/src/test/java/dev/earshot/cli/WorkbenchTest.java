@@ -79,15 +79,15 @@ class WorkbenchTest {
     Path folder;
 
     /** Three rounds; in the second, p0 misses a message and does what its input says. */
-    private Served unruly() throws IOException {
+    private ServedWorkbench unruly() throws IOException {
         Javac.compiled(folder, "own.Unruly", UNRULY);
-        Served served = new Served(folder, "Unruly", "--classpath", "classes", "--no-verify");
+        ServedWorkbench served = new ServedWorkbench(folder, "Unruly", "--classpath", "classes", "--no-verify");
         served.post("edit", "branch=1&at=1&edit=add&count=2");
         served.post("edit", "branch=1&at=2&edit=hear&from=1&to=0");
         return served;
     }
 
-    private static JsonNode with(Served served, int mode) throws IOException {
+    private static JsonNode with(ServedWorkbench served, int mode) throws IOException {
         return served.post("edit", "branch=1&at=2&edit=input&process=0&value=" + mode);
     }
 
@@ -101,7 +101,7 @@ class WorkbenchTest {
     @Test
     @Tag("slow")
     void code_that_hangs_exits_or_throws_is_shown_as_such_and_can_be_edited_away() throws IOException {
-        try (Served served = unruly()) {
+        try (ServedWorkbench served = unruly()) {
             assertThat(with(served, 10).at("/fault/why").asText()).contains("init of p0", "no start");
             assertThat(with(served, 15).at("/view/thrown/why").asText())
                     .isEqualTo("the code of p0 threw StackOverflowError at Unruly.java:21");
@@ -134,7 +134,7 @@ class WorkbenchTest {
                 "own.Unruly",
                 UNRULY.replace("int mode;", "int mode; static class Box { static int seen; }")
                         .replace("System.out.print(\"chatter\");", "Box.seen++;"));
-        try (Served served = new Served(folder, "Unruly", "--classpath", "classes", "--no-verify")) {
+        try (ServedWorkbench served = new ServedWorkbench(folder, "Unruly", "--classpath", "classes", "--no-verify")) {
             assertThat(served.post("view", "branch=1&at=1").at("/view/sharing").asText(""))
                     .isEmpty();
             assertThat(served.post("edit", "branch=1&at=1&edit=hear&from=1&to=0")
@@ -148,7 +148,7 @@ class WorkbenchTest {
     @Tag("heavy")
     void the_tenth_hang_is_shown_like_the_first_and_no_process_is_left() throws IOException {
         List<ProcessHandle> before = ProcessHandle.current().children().toList();
-        try (Served served = unruly()) {
+        try (ServedWorkbench served = unruly()) {
             with(served, 11);
             for (int i = 0; i < 9; i++) {
                 stopsInRoundTwo(
@@ -165,7 +165,7 @@ class WorkbenchTest {
     @Test
     @Tag("heavy")
     void code_that_halts_or_fills_the_heap_is_shown_as_such() throws IOException {
-        try (Served served = unruly()) {
+        try (ServedWorkbench served = unruly()) {
             stopsInRoundTwo(with(served, 13), "the process that runs the code has ended");
             stopsInRoundTwo(with(served, 16), "the code ran out of memory");
         }
@@ -174,7 +174,7 @@ class WorkbenchTest {
     @Test
     @Tag("heavy")
     void a_search_that_hangs_can_be_cancelled_and_the_next_one_answers() throws IOException {
-        try (Served served = unruly()) {
+        try (ServedWorkbench served = unruly()) {
             served.post("edit", "branch=1&at=2&edit=all");
             with(served, 11);
             served.post("search", "branch=1&at=1&aim=decide&label=first&subject=first");
@@ -203,7 +203,8 @@ class WorkbenchTest {
         Files.createSymbolicLink(folder.resolve("target/earshot/link.itf.json"), folder.resolve("outside.itf.json"));
         Files.writeString(folder.resolve("target/earshot/broken.itf.json"), "[]");
 
-        try (Served served = new Served(folder, "outside.itf.json", "--classpath", "classes", "--no-verify")) {
+        try (ServedWorkbench served =
+                new ServedWorkbench(folder, "outside.itf.json", "--classpath", "classes", "--no-verify")) {
             assertThat(served.post("view", "").at("/view/name").asText()).isEqualTo("LastVoting");
             JsonNode library = served.post("library", "");
             assertThat(library.get("runs"))
@@ -230,7 +231,7 @@ class WorkbenchTest {
     @Test
     @Tag("slow")
     void exported_tests_compile_and_pass_whatever_the_run_holds() throws Exception {
-        try (Served served = new Served(folder, "BenOr", "--n", "4", "--no-verify")) {
+        try (ServedWorkbench served = new ServedWorkbench(folder, "BenOr", "--n", "4", "--no-verify")) {
             served.post("create", "protocol=PbftView");
             served.post("edit", "branch=2&at=1&edit=detach");
             served.post("create", "protocol=AlteredAte&n=5");

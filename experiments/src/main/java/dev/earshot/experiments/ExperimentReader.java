@@ -2,7 +2,7 @@ package dev.earshot.experiments;
 
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
-import dev.earshot.runtime.notation.Spelling;
+import dev.earshot.runtime.notation.QuantityNormaliser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -64,11 +64,11 @@ final class ExperimentReader {
                 entry.where(),
                 entry.key(),
                 entry.values().stream()
-                        .flatMap(value -> Alternatives.of(value.text(), MOST_SETTINGS + 1).stream()
+                        .flatMap(value -> ArgumentSweep.of(value.text(), MOST_SETTINGS + 1).stream()
                                 .map(text -> new SettingLine.Value(value.where(), text)))
                         .map(value -> key.isLiteral(value.text())
                                 ? value
-                                : new SettingLine.Value(value.where(), Spelling.canonical(value.text())))
+                                : new SettingLine.Value(value.where(), QuantityNormaliser.canonical(value.text())))
                         .toList());
     }
 
@@ -188,7 +188,7 @@ final class ExperimentReader {
             return settings;
         }
         try {
-            Heap.RUNS.require(stopsEarly ? count : (double) count * repetitions);
+            HeapEstimate.RUNS.require(stopsEarly ? count : (double) count * repetitions);
         } catch (IllegalArgumentException e) {
             SettingLine entry = entries.get("repetitions");
             problem(

@@ -8,7 +8,7 @@ import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.UserClass;
-import dev.earshot.runtime.policy.Synchronised;
+import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.lockstep.CodeIdentity;
@@ -146,9 +146,9 @@ public final class Models {
     TimeoutPolicy synchronised(TimeoutPolicy timeouts, String text) {
         return switch (text) {
             case "default" -> timeouts;
-            case "broadcast" -> new Synchronised(timeouts, process -> Synchroniser.broadcast());
-            case "relayed" -> new Synchronised(timeouts, process -> Synchroniser.relayed());
-            default -> new Synchronised(timeouts, own(text, Synchroniser.class)::make);
+            case "broadcast" -> new SynchronisedTimeouts(timeouts, process -> Synchroniser.broadcast());
+            case "relayed" -> new SynchronisedTimeouts(timeouts, process -> Synchroniser.relayed());
+            default -> new SynchronisedTimeouts(timeouts, own(text, Synchroniser.class)::make);
         };
     }
 

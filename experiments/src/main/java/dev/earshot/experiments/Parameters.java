@@ -9,16 +9,16 @@ import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
-import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
-import dev.earshot.runtime.notation.Spelling;
+import dev.earshot.runtime.notation.QuantityNormaliser;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.runtime.progress.FormerRules;
+import dev.earshot.runtime.progress.LegacyRuleTimeouts;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -52,7 +52,7 @@ public record Parameters(
         boolean real,
         Optional<Delay> sync,
         Optional<Duration> suspectAfter,
-        Design design) {
+        RunDesign design) {
     private static final Duration BRIEF = Duration.ofSeconds(1);
     private static final int FEW = 50;
 
@@ -94,7 +94,7 @@ public record Parameters(
                 real,
                 Optional.empty(),
                 Optional.empty(),
-                Design.PLAIN);
+                RunDesign.PLAIN);
     }
 
     /**
@@ -184,7 +184,7 @@ public record Parameters(
 
     /** The same; with a meter it is the run of a study, which sends notices as the engine akka does. */
     public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
-            Protocol<P> algorithm, Drawn drawn, RandomGenerator random, Optional<Meter> meter) {
+            Protocol<P> algorithm, Drawn drawn, RandomGenerator random, Optional<MessageMeter> meter) {
         Faults faults = Faults.seeded(random.nextLong())
                 .aligned(design.paired())
                 .network(network)
@@ -232,7 +232,7 @@ public record Parameters(
         private <T> T read(Key key, Read<T> read) {
             try {
                 String text = texts.get(key);
-                return key.isLiteral(text) ? read.from(text) : Spelling.parse(text, read::from);
+                return key.isLiteral(text) ? read.from(text) : QuantityNormaliser.parse(text, read::from);
             } catch (DelayFiles.BadFileException e) {
                 problems.put(key, e.getMessage());
                 return null;
@@ -245,7 +245,7 @@ public record Parameters(
         /** The setting; null if there are problems. */
         Parameters parameters() {
             Integer given = read(Key.N, text -> NamedValues.count(text, 1));
-            Integer n = given != null && fits(Key.N, Heap.LINKS, (double) given * given) ? given : null;
+            Integer n = given != null && fits(Key.N, HeapEstimate.LINKS, (double) given * given) ? given : null;
             protocol = n == null ? null : read(Key.PROTOCOL, text -> protocols.find(text, n));
             // with a wrong n all else is still looked at
             int group = n == null ? MANY : n;
@@ -256,7 +256,9 @@ public record Parameters(
             TimeoutPolicy chosen = read(Key.TIMEOUT, models::timeout);
             TimeoutPolicy timer = read(
                     Key.RULES,
-                    text -> oneOf(text, "0.5", "0.6").equals(Key.RULES.byDefault()) ? chosen : new FormerRules(chosen));
+                    text -> oneOf(text, "0.5", "0.6").equals(Key.RULES.byDefault())
+                            ? chosen
+                            : new LegacyRuleTimeouts(chosen));
             TimeoutPolicy timeout = read(
                     Key.SYNCHRONISER,
                     text -> models.synchronised(
@@ -278,10 +280,10 @@ public record Parameters(
             Optional<Duration> suspectAfter = read(
                     Key.SUSPECT_AFTER,
                     text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
-            boolean paired =
-                    Design.SHARED.equals(read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", Design.SHARED)));
-            Design whole = new Design(0, 0, paired, duration, timer instanceof FormerRules);
-            Design design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
+            boolean paired = RunDesign.SHARED.equals(
+                    read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
+            RunDesign whole = new RunDesign(0, 0, paired, duration, timer instanceof LegacyRuleTimeouts);
+            RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
             }
@@ -330,18 +332,18 @@ public record Parameters(
             int widest = load.steps().values().stream().mapToInt(Load::window).reduce(load.window(), Math::max);
             double open = load.rate() > 0 ? 1 : Math.min(widest, instances);
             double seconds = limit.toNanos() / 1e9;
-            return fits(Key.LOAD, Heap.OPEN_INSTANCES, open * n)
-                    && fits(Key.CRASH, Heap.INCIDENTS, n * seconds * perSecond(Key.CRASH))
-                    && fits(Key.PAUSE, Heap.INCIDENTS, n * seconds * perSecond(Key.PAUSE))
-                    && fits(Key.PARTITION, Heap.INCIDENTS, seconds * perSecond(Key.PARTITION))
-                    && fits(Key.CHANGE_AT, Heap.INCIDENTS, seconds * perSecond(Key.CHANGE_AT));
+            return fits(Key.LOAD, HeapEstimate.OPEN_INSTANCES, open * n)
+                    && fits(Key.CRASH, HeapEstimate.INCIDENTS, n * seconds * perSecond(Key.CRASH))
+                    && fits(Key.PAUSE, HeapEstimate.INCIDENTS, n * seconds * perSecond(Key.PAUSE))
+                    && fits(Key.PARTITION, HeapEstimate.INCIDENTS, seconds * perSecond(Key.PARTITION))
+                    && fits(Key.CHANGE_AT, HeapEstimate.INCIDENTS, seconds * perSecond(Key.CHANGE_AT));
         }
 
         private double perSecond(Key key) {
-            return Spelling.parse(texts.get(key), FaultNotation::incidentsPerSecond);
+            return QuantityNormaliser.parse(texts.get(key), FaultNotation::incidentsPerSecond);
         }
 
-        private boolean fits(Key key, Heap use, double count) {
+        private boolean fits(Key key, HeapEstimate use, double count) {
             try {
                 use.require(count);
                 return true;

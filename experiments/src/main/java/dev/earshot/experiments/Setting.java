@@ -93,7 +93,7 @@ public final class Setting {
             if (parameters.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
                 continue;
             }
-            String text = entry.getKey().word() + "=" + FormerDefaults.inSeed(entry.getKey(), entry.getValue()) + "\n";
+            String text = entry.getKey().word() + "=" + LegacyDefaults.inSeed(entry.getKey(), entry.getValue()) + "\n";
             for (int i = 0; i < text.length(); i++) {
                 hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
             }

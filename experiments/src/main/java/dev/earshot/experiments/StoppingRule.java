@@ -1,9 +1,9 @@
 package dev.earshot.experiments;
 
-import dev.earshot.experiments.statistics.Contrast;
-import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.runtime.notation.NamedValues;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param within the relative error, above 0
  */
-public record StoppingRule(Statistic statistic, double within) {
+public record StoppingRule(LatencyStatistic statistic, double within) {
     static final String ALLOWED = "mean or a quantile, and how exactly it is to be known, as in p50 within 5%";
     private static final Pattern FORM =
             Pattern.compile("(mean|p[0-9]{1,2}(?:\\.[0-9]{1,4})?)\\s+within\\s+([0-9.]+)\\s*%");
@@ -28,12 +28,12 @@ public record StoppingRule(Statistic statistic, double within) {
         if (!(within > 0)) {
             throw new IllegalArgumentException("nothing is ever known within 0%");
         }
-        return new StoppingRule(Statistic.of(form.group(1)), within);
+        return new StoppingRule(LatencyStatistic.of(form.group(1)), within);
     }
 
     /** Whether these instances are enough. A mean allows for timeouts that have not expired yet. */
-    public boolean holds(Pool pool) {
-        double unseen = statistic.isMean() ? pool.unseen(Contrast.RISK) : 0;
+    public boolean holds(PooledLatencies pool) {
+        double unseen = statistic.isMean() ? pool.unseen(CostRatio.RISK) : 0;
         return StrictMath.hypot(pool.interval(statistic).relativeError(), unseen) <= within;
     }
 

@@ -4,7 +4,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
@@ -60,7 +60,7 @@ final class UserModels {
     record Policy(UserClass<TimeoutPolicy> type) implements TimeoutPolicy {
         @Override
         public Timeouts forProcess(int n, int roundsPerPhase) {
-            return forProcess(Site.alone(0, Pid.of(0), n), roundsPerPhase);
+            return forProcess(ModelContext.alone(0, Pid.of(0), n), roundsPerPhase);
         }
 
         @Override

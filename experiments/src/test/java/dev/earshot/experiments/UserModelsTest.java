@@ -11,7 +11,7 @@ import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
@@ -224,7 +224,7 @@ class UserModelsTest {
 
     @Test
     void a_real_clock_counts_from_the_first_event() {
-        Site site = Site.alone(0, Pid.of(0), 2);
+        ModelContext site = ModelContext.alone(0, Pid.of(0), 2);
         site.startsAtFirstEvent();
         site.at(700);
         site.at(705);

@@ -2,8 +2,8 @@ package dev.earshot.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -128,7 +128,7 @@ final class CatalogProofs {
                     .append(claim.holdsIf().isEmpty() ? "" : ", if " + claim.holdsIf())
                     .append('\n');
         }
-        for (Liveness liveness : Accounting.liveness(report)) {
+        for (LivenessRequirements liveness : ClaimAccounting.liveness(report)) {
             liveness.remarks()
                     .forEach(remark -> text.append("progress: ").append(remark).append('\n'));
             // the case itself depends on the solver's seed

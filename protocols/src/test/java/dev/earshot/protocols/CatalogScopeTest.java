@@ -8,10 +8,10 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.Scopes;
+import dev.earshot.verifier.obligation.VerdictScopeBuilder;
 import dev.earshot.verifier.scope.VerdictScope;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ class CatalogScopeTest {
         RoundSystem system =
                 Reader.create().read(protocol).system().orElseThrow().model();
         List<ProofObligation> obligations = Obligations.of(system);
-        Scopes scopes = new Scopes(protocol, system, obligations);
+        VerdictScopeBuilder scopes = new VerdictScopeBuilder(protocol, system, obligations);
 
         for (GuidedClaim claim : system.claims()) {
             List<Sequent> own = sequents(obligations, claim.name());
@@ -51,7 +51,7 @@ class CatalogScopeTest {
                     .as(claim.name())
                     .isEmpty();
         }
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             List<Sequent> own = sequents(obligations, chain.name());
             Set<String> proved = invariants(system);
             chain.links().forEach(link -> proved.add(link.reached().name()));

@@ -5,13 +5,13 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.account.Wording;
-import dev.earshot.specs.diagram.Diagram;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.diagram.Window;
-import dev.earshot.specs.lockstep.Inside;
+import dev.earshot.specs.diagram.SpaceTimeSvg;
+import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.bytecode.Reader;
@@ -69,7 +69,7 @@ final class ProtocolPage {
         return "[Source file](../../protocols/" + slashed(ProtocolSource.path(entry.type())) + ") · " + command()
                 + "\n\n"
                 + parameters()
-                + (Inside.whole(protocol).isSequence()
+                + (ProtocolStructure.whole(protocol).isSequence()
                         ? parts()
                         : entry.unproved().isEmpty() ? stateAndRoundsAsRead() : stateAndRounds())
                 + claims()
@@ -98,7 +98,7 @@ final class ProtocolPage {
     }
 
     private String parts() {
-        List<Protocol<?>> parts = Inside.parts(protocol);
+        List<Protocol<?>> parts = ProtocolStructure.parts(protocol);
         return "## Parts\n\nThis [sequence](../sequences.md) runs the following class, and then "
                 + link(parts.get(1).type()) + ".\n\n"
                 + java(source.part(parts.get(0).type()));
@@ -198,7 +198,7 @@ final class ProtocolPage {
         for (MatchResult verdict : verdicts) {
             page.append(Stream.of(
                             verdict.group(3),
-                            (verdict.group(2) + " " + Wording.rounds(protocol.spec(), verdict.group(3))).strip(),
+                            (verdict.group(2) + " " + ClaimMessages.rounds(protocol.spec(), verdict.group(3))).strip(),
                             constrained ? verdict.group(1).split(" with: ", 2)[0] : verdict.group(1),
                             ordered ? premises(verdict).replaceFirst("(; )?" + ORDERED + "$", "") : premises(verdict))
                     .map(cell -> cell.replace("|", "\\|"))
@@ -321,7 +321,7 @@ final class ProtocolPage {
     private String picture(String kind, Trace run) {
         String name = entry.name() + "-" + kind + ".svg";
         RunView view = RunView.of(run);
-        files.put(name, Diagram.file(view, Window.all(view)));
+        files.put(name, SpaceTimeSvg.file(view, StepRange.all(view)));
         return "!["
                 + run.table()
                         .replaceAll("\\s+", " ")

@@ -3,9 +3,9 @@ package dev.earshot.protocols;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.Placed;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.parts.RoundScopedClaim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,11 +50,11 @@ class ProtocolPagesTest {
 
         assertThat(page.substring(page.indexOf("\n## Claims\n"), page.indexOf("\n## Verdicts\n")))
                 .contains(spec.claims().stream()
-                        .filter(claim -> Placed.of(claim) == null)
+                        .filter(claim -> RoundScopedClaim.of(claim) == null)
                         .map(claim -> '"' + claim.name() + '"')
                         .toList())
                 .contains(spec.terminations().stream()
-                        .filter(claim -> Inside.inherited(protocol).stream()
+                        .filter(claim -> ProtocolStructure.inherited(protocol).stream()
                                 .noneMatch(part -> part.stated().terminations().contains(claim)))
                         .map(claim -> '"' + claim.name() + '"')
                         .toList());

@@ -1,9 +1,9 @@
 package dev.earshot.log;
 
+import dev.earshot.log.shell.HostEventLoop;
+import dev.earshot.log.shell.HostRunner;
+import dev.earshot.log.shell.HostSetup;
 import dev.earshot.log.shell.LocalTransport;
-import dev.earshot.log.shell.Loop;
-import dev.earshot.log.shell.Setup;
-import dev.earshot.log.shell.Shell;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -35,16 +35,16 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class LocalGroup implements AutoCloseable {
-    private final Loop loop = new Loop("local", false);
-    private final Map<String, Shell> running = new HashMap<>();
+    private final HostEventLoop loop = new HostEventLoop("local", false);
+    private final Map<String, HostRunner> running = new HashMap<>();
     private final List<LogHost> hosts = new CopyOnWriteArrayList<>();
     private final int founders;
-    private final Setup setup;
+    private final HostSetup setup;
     private final @Nullable Path directory;
     private final @Nullable MeterRegistry registry;
     private boolean isClosed;
 
-    LocalGroup(int n, Setup setup, @Nullable Path directory, @Nullable MeterRegistry registry) {
+    LocalGroup(int n, HostSetup setup, @Nullable Path directory, @Nullable MeterRegistry registry) {
         this.founders = n;
         this.setup = setup;
         this.directory = directory;
@@ -67,7 +67,7 @@ public final class LocalGroup implements AutoCloseable {
 
     /** Opens a log at each host, with a new machine for each, and returns them in the order of the hosts. */
     public <S extends StateMachine> List<ReplicatedLog<S>> open(String log, Supplier<S> machines) {
-        Names.log(log);
+        NameValidator.log(log);
         List<LogHost> all = List.copyOf(hosts);
         List<S> made = all.stream()
                 .map(host -> Objects.requireNonNull(machines.get(), "the state machine is null"))
@@ -96,7 +96,7 @@ public final class LocalGroup implements AutoCloseable {
 
     /** Stops a host without a word to the others, as a crash would. What waits there fails. */
     public void stop(int i) {
-        Loop.refuseToWait();
+        HostEventLoop.refuseToWait();
         LogHost host = host(i);
         loop.execute(host.shell::halt);
         host.awaitStop();
@@ -123,7 +123,7 @@ public final class LocalGroup implements AutoCloseable {
     }
 
     private <T> T call(Supplier<T> work) {
-        Loop.refuseToWait();
+        HostEventLoop.refuseToWait();
         return loop.call(() -> {
             if (isClosed) {
                 throw new RefusedException("the group is closed");
@@ -140,7 +140,8 @@ public final class LocalGroup implements AutoCloseable {
         String name = "p" + i;
         Path folder = directory == null ? null : directory.resolve(name);
         Meters meters = registry == null ? null : Meters.in(registry);
-        Shell shell = Shell.start(name, known, setup, loop, new LocalTransport(name, running), folder, meters);
+        HostRunner shell =
+                HostRunner.start(name, known, setup, loop, new LocalTransport(name, running), folder, meters);
         return new LogHost(shell, address(i), false);
     }
 
@@ -163,7 +164,7 @@ public final class LocalGroup implements AutoCloseable {
                 CompletableFuture.allOf(stopped).whenComplete((closed, failure) -> loop.end());
             }
         });
-        if (!Loop.isAnyLoop()) {
+        if (!HostEventLoop.isAnyLoop()) {
             loop.awaitEnd();
         }
     }

@@ -1,16 +1,16 @@
 package dev.earshot.log;
 
+import dev.earshot.log.backup.BackupDownload;
 import dev.earshot.log.backup.BackupFile;
-import dev.earshot.log.backup.Download;
-import dev.earshot.log.backup.Export;
-import dev.earshot.log.backup.Refounding;
-import dev.earshot.log.net.Question;
-import dev.earshot.log.ports.Application;
-import dev.earshot.log.shell.Loop;
-import dev.earshot.log.shell.Setup;
-import dev.earshot.log.store.Rewrite;
-import dev.earshot.log.store.Survey;
-import dev.earshot.log.store.Volume;
+import dev.earshot.log.backup.BackupSender;
+import dev.earshot.log.backup.RestoreBootstrap;
+import dev.earshot.log.net.ClientQuery;
+import dev.earshot.log.ports.StateMachinePort;
+import dev.earshot.log.shell.HostEventLoop;
+import dev.earshot.log.shell.HostSetup;
+import dev.earshot.log.store.StorageVolume;
+import dev.earshot.log.store.StoreInspection;
+import dev.earshot.log.store.StoreRebuilder;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import java.io.IOException;
@@ -50,7 +50,7 @@ import java.util.function.UnaryOperator;
 public final class LogAdmin {
     private static final int MOST_READINGS = 3;
 
-    private final Setup setup;
+    private final HostSetup setup;
     private final SortedMap<String, String> addresses;
     private final Function<String, Optional<Path>> folders;
     private final LongSupplier random = new SecureRandom()::nextLong;
@@ -92,7 +92,7 @@ public final class LogAdmin {
 
     /** For the new group of this file, with the protocol and folder that the builder's {@code join} would take. */
     public static LogAdmin of(LogHost.Builder settings, GroupConfig group) {
-        return new LogAdmin(settings, Names.addresses(group), group.journal());
+        return new LogAdmin(settings, NameValidator.addresses(group), group.journal());
     }
 
     /** For a new group with this {@code host:port} of each member. The builder needs a directory. */
@@ -109,17 +109,18 @@ public final class LogAdmin {
     }
 
     static Report backup(LogClient client, Path file, boolean replacesAny) {
-        Loop.refuseToWait();
+        HostEventLoop.refuseToWait();
         synchronized (client.backups) {
-            return backup(client.log, file, replacesAny, request -> await(client.ask(Question.Kind.BACKUP, request)));
+            return backup(
+                    client.log, file, replacesAny, request -> await(client.ask(ClientQuery.Kind.BACKUP, request)));
         }
     }
 
     /** Saves a running log through one of its members, as {@link #backup(LogClient, Path)} does through a client. */
     @SuppressWarnings("FutureReturnValueIgnored")
     public static Report backup(ReplicatedLog<?> log, Path file) {
-        Loop.refuseToWait();
-        Export export = new Export();
+        HostEventLoop.refuseToWait();
+        BackupSender export = new BackupSender();
         try {
             await(log.read(Read.LINEARIZABLE, machine -> true));
             return backup(
@@ -134,7 +135,7 @@ public final class LogAdmin {
 
     private static Report backup(String log, Path file, boolean replacesAny, UnaryOperator<byte[]> member) {
         try {
-            return describe(Download.save(log, file, replacesAny, member));
+            return describe(BackupDownload.save(log, file, replacesAny, member));
         } catch (IOException e) {
             throw refusal("cannot write the backup " + file, e);
         }
@@ -147,7 +148,7 @@ public final class LogAdmin {
 
     /** Why the log has no working leader and what to do, as the client's member sees it; empty if it has one. */
     public static Optional<String> diagnose(LogClient client) {
-        byte[] text = await(client.ask(Question.Kind.DIAGNOSIS, new byte[0]));
+        byte[] text = await(client.ask(ClientQuery.Kind.DIAGNOSIS, new byte[0]));
         return text.length == 0 ? Optional.empty() : Optional.of(new String(text, StandardCharsets.UTF_8));
     }
 
@@ -163,11 +164,11 @@ public final class LogAdmin {
     }
 
     /** What a running member frees meanwhile looks like damage, but not twice in the same way. */
-    private static Survey survey(Path folder) throws IOException {
+    private static StoreInspection survey(Path folder) throws IOException {
         List<String> before = List.of();
         for (int i = 0; i <= MOST_READINGS; i++) {
             try {
-                Survey survey = new Survey(Volume.toRead(folder));
+                StoreInspection survey = new StoreInspection(StorageVolume.toRead(folder));
                 if (survey.problems().isEmpty() || survey.problems().equals(before)) {
                     return survey;
                 }
@@ -179,7 +180,7 @@ public final class LogAdmin {
         throw new RefusedException(folder + " changes faster than it can be checked; stop its member first");
     }
 
-    private static Report describe(Survey survey) {
+    private static Report describe(StoreInspection survey) {
         SortedMap<String, Long> slots = survey.slots(List.of());
         List<String> lines = new ArrayList<>();
         slots.forEach((log, slot) ->
@@ -204,9 +205,9 @@ public final class LogAdmin {
         }
         String member = addresses.firstKey();
         Path folder = folder(member);
-        try (Volume volume = Volume.of(folder)) {
-            Rewrite rewrite = new Rewrite(volume, member, setup.identity(), random);
-            Refounding logs = new Refounding(setup.protocol(), addresses, member, rewrite.disk(), random);
+        try (StorageVolume volume = StorageVolume.of(folder)) {
+            StoreRebuilder rewrite = new StoreRebuilder(volume, member, setup.identity(), random);
+            RestoreBootstrap logs = new RestoreBootstrap(setup.protocol(), addresses, member, rewrite.disk(), random);
             rewrite.restore(logs.from(List.of(backups)));
             return report(logs, member, "the folder of " + member + " is " + folder);
         } catch (IOException e) {
@@ -223,13 +224,13 @@ public final class LogAdmin {
     public Report recover(String member, Map<String, ? extends StateMachine> machines) {
         Path folder = folder(member);
         IntFunction<Path> archives = number -> folder.resolveSibling(folder.getFileName() + ".old-" + number);
-        Map<String, Application> applications = new TreeMap<>();
+        Map<String, StateMachinePort> applications = new TreeMap<>();
         machines.forEach((log, machine) -> applications.put(log, new ReplicatedLog.Machine(machine, () -> {})));
-        try (Volume volume = Volume.of(folder)) {
-            Rewrite rewrite = new Rewrite(volume, member, setup.identity(), random);
-            Refounding logs = new Refounding(setup.protocol(), addresses, member, rewrite.disk(), random);
-            int kept =
-                    rewrite.recover(number -> Volume.of(archives.apply(number)), old -> logs.from(old, applications));
+        try (StorageVolume volume = StorageVolume.of(folder)) {
+            StoreRebuilder rewrite = new StoreRebuilder(volume, member, setup.identity(), random);
+            RestoreBootstrap logs = new RestoreBootstrap(setup.protocol(), addresses, member, rewrite.disk(), random);
+            int kept = rewrite.recover(
+                    number -> StorageVolume.of(archives.apply(number)), old -> logs.from(old, applications));
             return report(
                     logs, member, "the old files are kept in " + archives.apply(kept) + "; recover no other member");
         } catch (IOException e) {
@@ -248,7 +249,7 @@ public final class LogAdmin {
                 .normalize();
     }
 
-    private Report report(Refounding logs, String member, String where) {
+    private Report report(RestoreBootstrap logs, String member, String where) {
         List<String> lines = new ArrayList<>(logs.lines());
         lines.add(where);
         lines.add(

@@ -1,21 +1,21 @@
 package dev.earshot.log;
 
 import dev.earshot.log.LogException.Reason;
-import dev.earshot.log.data.Answers;
-import dev.earshot.log.data.Change;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.net.Address;
-import dev.earshot.log.net.Caller;
-import dev.earshot.log.net.Local;
-import dev.earshot.log.net.Notices;
-import dev.earshot.log.net.Question;
-import dev.earshot.log.ports.Position;
-import dev.earshot.log.session.Failure;
-import dev.earshot.log.session.Request;
-import dev.earshot.log.shell.Budget;
-import dev.earshot.log.shell.Job;
-import dev.earshot.log.shell.Loop;
+import dev.earshot.log.data.ChunkAnswers;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.data.RequestChunk;
+import dev.earshot.log.net.ClientQuery;
+import dev.earshot.log.net.HostPort;
+import dev.earshot.log.net.LocalEndpoint;
+import dev.earshot.log.net.LogClientSession;
+import dev.earshot.log.net.NoticeThrottle;
+import dev.earshot.log.ports.ReplicaStatus;
+import dev.earshot.log.session.RequestFailure;
+import dev.earshot.log.session.SessionRequest;
+import dev.earshot.log.shell.HostEventLoop;
+import dev.earshot.log.shell.LoopTask;
+import dev.earshot.log.shell.RequestByteBudget;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.tls.KeyFiles;
@@ -54,19 +54,19 @@ public final class LogClient implements AutoCloseable {
     final Object backups = new Object();
 
     private final boolean goesAnywhere;
-    private final Local self;
-    private final Loop loop;
-    private final Budget budget;
-    private final Caller caller;
+    private final LocalEndpoint self;
+    private final HostEventLoop loop;
+    private final RequestByteBudget budget;
+    private final LogClientSession caller;
     private volatile boolean isClosed;
 
-    private LogClient(Local self, List<Address> addresses, Builder settings) {
+    private LogClient(LocalEndpoint self, List<HostPort> addresses, Builder settings) {
         this.self = self;
-        log = Names.log(self.address());
+        log = NameValidator.log(self.address());
         goesAnywhere = settings.insecure || self.tls().isPresent();
-        budget = new Budget(settings.pendingBytes);
-        loop = new Loop(Tls.CLIENT, true);
-        caller = new Caller(loop.events(), self, addresses, settings.patience.toNanos(), goesAnywhere);
+        budget = new RequestByteBudget(settings.pendingBytes);
+        loop = new HostEventLoop(Tls.CLIENT, true);
+        caller = new LogClientSession(loop.events(), self, addresses, settings.patience.toNanos(), goesAnywhere);
     }
 
     /** A builder with the default settings. */
@@ -91,10 +91,10 @@ public final class LogClient implements AutoCloseable {
 
     /** Asks {@link StateMachine#query}. It may overtake commands that have no answer yet. */
     public CompletableFuture<Result<byte[]>> query(Read guarantee, byte[] query) {
-        Question.Kind kind = switch (guarantee) {
-            case LINEARIZABLE -> Question.Kind.LINEARIZABLE;
-            case LEASE -> Question.Kind.LEASE;
-            case STALE -> Question.Kind.STALE;
+        ClientQuery.Kind kind = switch (guarantee) {
+            case LINEARIZABLE -> ClientQuery.Kind.LINEARIZABLE;
+            case LEASE -> ClientQuery.Kind.LEASE;
+            case STALE -> ClientQuery.Kind.STALE;
         };
         return ask(kind, query);
     }
@@ -105,7 +105,7 @@ public final class LogClient implements AutoCloseable {
         settings.insecure = goesAnywhere;
         try {
             LogClient client =
-                    new LogClient(self, List.of(Address.parse(address).allowed(goesAnywhere)), settings);
+                    new LogClient(self, List.of(HostPort.parse(address).allowed(goesAnywhere)), settings);
             client.caller.stay();
             return Optional.of(client);
         } catch (IllegalArgumentException e) {
@@ -113,7 +113,7 @@ public final class LogClient implements AutoCloseable {
         }
     }
 
-    CompletableFuture<Result<byte[]>> ask(Question.Kind kind, byte[] query) {
+    CompletableFuture<Result<byte[]>> ask(ClientQuery.Kind kind, byte[] query) {
         return post(new Query(kind, query));
     }
 
@@ -124,32 +124,32 @@ public final class LogClient implements AutoCloseable {
 
     /** As {@link ReplicatedLog#addVoter}. */
     public CompletableFuture<Void> addVoter(String name, String address) {
-        return change(Change.Kind.VOTER, name, address);
+        return change(MembershipChange.Kind.VOTER, name, address);
     }
 
     /** As {@link ReplicatedLog#addLearner}. */
     public CompletableFuture<Void> addLearner(String name, String address) {
-        return change(Change.Kind.LEARNER, name, address);
+        return change(MembershipChange.Kind.LEARNER, name, address);
     }
 
     /** As {@link ReplicatedLog#remove}. */
     public CompletableFuture<Void> remove(String name) {
-        return change(Change.Kind.REMOVE, name, "");
+        return change(MembershipChange.Kind.REMOVE, name, "");
     }
 
     /** As {@link ReplicatedLog#handOver}. */
     public CompletableFuture<Void> handOver(String name) {
-        return change(Change.Kind.LEAD, name, "");
+        return change(MembershipChange.Kind.LEAD, name, "");
     }
 
-    private CompletableFuture<Void> change(Change.Kind kind, String name, String address) {
+    private CompletableFuture<Void> change(MembershipChange.Kind kind, String name, String address) {
         if (!address.isEmpty()) {
-            check(Address.parse(address), goesAnywhere);
+            check(HostPort.parse(address), goesAnywhere);
         }
-        return post(new Reconfiguration(new Change(kind, Names.member(name), address)));
+        return post(new Reconfiguration(new MembershipChange(kind, NameValidator.member(name), address)));
     }
 
-    private static void check(Address address, boolean goesAnywhere) {
+    private static void check(HostPort address, boolean goesAnywhere) {
         if (!goesAnywhere && !address.isLoopback()) {
             throw new RefusedException(address + " is not a loopback address, and there is no TLS: anybody could answer"
                     + " in a member's place; give the builder tls(...), or say insecure()");
@@ -157,7 +157,7 @@ public final class LogClient implements AutoCloseable {
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> post(Call<T> call) {
-        if (call.bytes.length > Limits.COMMAND) {
+        if (call.bytes.length > LogLimits.COMMAND) {
             call.completeExceptionally(LogException.tooLarge(call.bytes.length));
         } else if (budget.take(call.weight(), false)) {
             loop.post(call);
@@ -180,13 +180,13 @@ public final class LogClient implements AutoCloseable {
             }
         });
         loop.end();
-        if (!Loop.isAnyLoop()) {
+        if (!HostEventLoop.isAnyLoop()) {
             loop.awaitEnd();
         }
     }
 
     /** A future that holds its bytes of the budget until it has an outcome. */
-    private abstract class Call<T extends @Nullable Object> extends Job<T> {
+    private abstract class Call<T extends @Nullable Object> extends LoopTask<T> {
         final byte[] bytes;
 
         Call(byte[] bytes) {
@@ -194,7 +194,7 @@ public final class LogClient implements AutoCloseable {
         }
 
         final int weight() {
-            return bytes.length + Budget.OVERHEAD;
+            return bytes.length + RequestByteBudget.OVERHEAD;
         }
 
         abstract void start();
@@ -219,7 +219,7 @@ public final class LogClient implements AutoCloseable {
         }
     }
 
-    private abstract class Write<T extends @Nullable Object> extends Call<T> implements Request {
+    private abstract class Write<T extends @Nullable Object> extends Call<T> implements SessionRequest {
         Write(byte[] command) {
             super(command);
         }
@@ -235,7 +235,7 @@ public final class LogClient implements AutoCloseable {
         }
 
         @Override
-        public final void failed(Failure failure, String message) {
+        public final void failed(RequestFailure failure, String message) {
             fail(LogException.of(failure, caller.hasSent(), message));
         }
     }
@@ -247,8 +247,8 @@ public final class LogClient implements AutoCloseable {
 
         @Override
         public void answered(long index, byte[] answer) {
-            if (answer == Answers.OMITTED) {
-                fail(new LogException(Reason.TOO_LARGE, true, Answers.omitted(index)));
+            if (answer == ChunkAnswers.OMITTED) {
+                fail(new LogException(Reason.TOO_LARGE, true, ChunkAnswers.omitted(index)));
             } else {
                 succeed(new Result<>(answer, index));
             }
@@ -256,20 +256,20 @@ public final class LogClient implements AutoCloseable {
     }
 
     private final class Reconfiguration extends Write<@Nullable Void> {
-        Reconfiguration(Change change) {
+        Reconfiguration(MembershipChange change) {
             super(change.bytes());
         }
 
         @Override
-        public Chunk.Kind kind() {
-            return Chunk.Kind.CHANGE;
+        public RequestChunk.Kind kind() {
+            return RequestChunk.Kind.CHANGE;
         }
 
         @Override
         @SuppressWarnings("NullAway") // it does not follow a nullable type argument through two classes
         public void answered(long index, byte[] refusal) {
-            if (refusal == Answers.OMITTED) {
-                fail(new LogException(LogException.Reason.TOO_LARGE, true, Answers.omitted(index)));
+            if (refusal == ChunkAnswers.OMITTED) {
+                fail(new LogException(LogException.Reason.TOO_LARGE, true, ChunkAnswers.omitted(index)));
             } else if (refusal.length == 0) {
                 succeed(null);
             } else {
@@ -278,7 +278,7 @@ public final class LogClient implements AutoCloseable {
         }
     }
 
-    private abstract class Ask<T> extends Call<T> implements Question {
+    private abstract class Ask<T> extends Call<T> implements ClientQuery {
         private final Kind kind;
 
         Ask(Kind kind, byte[] query) {
@@ -307,12 +307,12 @@ public final class LogClient implements AutoCloseable {
         }
 
         @Override
-        public final void failed(Failure failure, String message) {
+        public final void failed(RequestFailure failure, String message) {
             fail(LogException.of(failure, false, message));
         }
     }
 
-    private final class Query extends Ask<Result<byte[]>> implements Question.OfState {
+    private final class Query extends Ask<Result<byte[]>> implements ClientQuery.OfState {
         Query(Kind kind, byte[] query) {
             super(kind, query);
         }
@@ -323,13 +323,13 @@ public final class LogClient implements AutoCloseable {
         }
     }
 
-    private final class Status extends Ask<LogStatus> implements Question.OfPosition {
+    private final class Status extends Ask<LogStatus> implements ClientQuery.OfPosition {
         Status() {
             super(Kind.STATUS, EMPTY);
         }
 
         @Override
-        public void answered(String member, Position position) {
+        public void answered(String member, ReplicaStatus position) {
             succeed(LogStatus.of(log, member, position));
         }
     }
@@ -388,10 +388,11 @@ public final class LogClient implements AutoCloseable {
          * @throws RefusedException if the group needs TLS and has none, or its files are not valid
          */
         public LogClient connect(GroupConfig group, String log) {
-            Notices once = new Notices(notices);
-            Local self = new Local(group.name(), Tls.CLIENT, log, group.tls(Tls.CLIENT, insecure, once), 0, once);
-            List<Address> addresses = group.members().stream()
-                    .map(member -> new Address(member.host(), member.port()))
+            NoticeThrottle once = new NoticeThrottle(notices);
+            LocalEndpoint self =
+                    new LocalEndpoint(group.name(), Tls.CLIENT, log, group.tls(Tls.CLIENT, insecure, once), 0, once);
+            List<HostPort> addresses = group.members().stream()
+                    .map(member -> new HostPort(member.host(), member.port()))
                     .toList();
             return new LogClient(self, addresses, this);
         }
@@ -403,14 +404,14 @@ public final class LogClient implements AutoCloseable {
          * @throws RefusedException if they need TLS and have none, or its files are not valid
          */
         public LogClient connect(List<String> addresses, String log) {
-            List<Address> parsed = addresses.stream().map(Address::parse).toList();
+            List<HostPort> parsed = addresses.stream().map(HostPort::parse).toList();
             if (parsed.isEmpty()) {
                 throw new IllegalArgumentException("there is no address; give that of at least one member");
             }
             parsed.forEach(each -> check(each, insecure || keys != null));
-            Notices once = new Notices(notices);
+            NoticeThrottle once = new NoticeThrottle(notices);
             Optional<Tls> tls = Optional.ofNullable(keys).map(files -> new Tls(files, group, Tls.CLIENT, once));
-            return new LogClient(new Local(group, Tls.CLIENT, log, tls, 0, once), parsed, this);
+            return new LogClient(new LocalEndpoint(group, Tls.CLIENT, log, tls, 0, once), parsed, this);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.earshot.log;
 
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.session.Failure;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.session.RequestFailure;
 import org.jspecify.annotations.Nullable;
 
 /** Why a command, read or change has no answer. {@link #mayHaveBeenApplied} says whether to send it again is safe. */
@@ -33,7 +33,7 @@ public final class LogException extends RuntimeException {
         this.mayHaveBeenApplied = mayHaveBeenApplied;
     }
 
-    static LogException of(Failure failure, boolean mayHaveBeenApplied, String message) {
+    static LogException of(RequestFailure failure, boolean mayHaveBeenApplied, String message) {
         Reason reason = switch (failure) {
             case TIMEOUT -> Reason.TIMEOUT;
             case EVICTED -> Reason.EVICTED;
@@ -52,7 +52,7 @@ public final class LogException extends RuntimeException {
         return new LogException(
                 Reason.TOO_LARGE,
                 false,
-                "the command has " + bytes + " bytes, and the limit is " + Limits.COMMAND + " (1 MiB); split it");
+                "the command has " + bytes + " bytes, and the limit is " + LogLimits.COMMAND + " (1 MiB); split it");
     }
 
     /** The kind of failure. */

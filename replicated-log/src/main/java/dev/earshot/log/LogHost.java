@@ -1,15 +1,15 @@
 package dev.earshot.log;
 
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.net.Address;
-import dev.earshot.log.net.Local;
-import dev.earshot.log.net.Notices;
-import dev.earshot.log.ports.Settings;
-import dev.earshot.log.shell.Loop;
-import dev.earshot.log.shell.Setup;
-import dev.earshot.log.shell.Shell;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.net.HostPort;
+import dev.earshot.log.net.LocalEndpoint;
+import dev.earshot.log.net.NoticeThrottle;
+import dev.earshot.log.ports.HostSettings;
+import dev.earshot.log.shell.FrameTransport;
+import dev.earshot.log.shell.HostEventLoop;
+import dev.earshot.log.shell.HostRunner;
+import dev.earshot.log.shell.HostSetup;
 import dev.earshot.log.shell.TcpTransport;
-import dev.earshot.log.shell.Transport;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
@@ -45,11 +45,11 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class LogHost implements AutoCloseable {
-    final Shell shell;
+    final HostRunner shell;
     private final String address;
     private final boolean ownsLoop;
 
-    LogHost(Shell shell, String address, boolean ownsLoop) {
+    LogHost(HostRunner shell, String address, boolean ownsLoop) {
         this.shell = shell;
         this.address = address;
         this.ownsLoop = ownsLoop;
@@ -79,9 +79,9 @@ public final class LogHost implements AutoCloseable {
      * @throws RefusedException if this host has opened it before, its files are beyond repair, or the host is closed
      */
     public <S extends StateMachine> ReplicatedLog<S> open(String log, S machine) {
-        Names.log(log);
+        NameValidator.log(log);
         Objects.requireNonNull(machine, "the state machine is null");
-        Loop.refuseToWait();
+        HostEventLoop.refuseToWait();
         return shell.loop().call(() -> new ReplicatedLog<>(shell, log, machine));
     }
 
@@ -98,7 +98,7 @@ public final class LogHost implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored")
     public void close() {
         shell.loop().execute(shell::close);
-        if (!Loop.isAnyLoop()) {
+        if (!HostEventLoop.isAnyLoop()) {
             awaitStop();
         }
     }
@@ -116,7 +116,7 @@ public final class LogHost implements AutoCloseable {
         private Duration patience = Duration.ofSeconds(30);
         private double drift = 0.01;
         private long snapshotBytes = 64 << 20;
-        private long pendingBytes = Math.min(64 << 20, Settings.shareOfHeap());
+        private long pendingBytes = Math.min(64 << 20, HostSettings.shareOfHeap());
 
         @Nullable
         SlotProtocol protocol;
@@ -263,7 +263,7 @@ public final class LogHost implements AutoCloseable {
             if (bind != null) {
                 throw new RefusedException("a group file gives each member its own bind; leave out bind(...)");
             }
-            SortedMap<String, String> founders = Names.addresses(group);
+            SortedMap<String, String> founders = NameValidator.addresses(group);
             Optional<Path> folder = group.journal().map(all -> all.resolve(name + "-log"));
             return join(group.name(), founders, name, own, folder, lines -> group.tls(name, isInsecure, lines));
         }
@@ -277,11 +277,11 @@ public final class LogHost implements AutoCloseable {
          */
         public LogHost join(Map<String, String> addresses, String name) {
             SortedMap<String, String> founders = checked(addresses);
-            String address = founders.get(Names.member(name));
+            String address = founders.get(NameValidator.member(name));
             if (address == null) {
                 throw new RefusedException("there is no address of '" + name + "', only of " + founders.keySet());
             }
-            Address own = Address.parse(address);
+            HostPort own = HostPort.parse(address);
             Endpoint endpoint = new Endpoint(own.host(), bind == null ? own.host() : bind, own.port(), 0, 0);
             return join(
                     group,
@@ -299,18 +299,18 @@ public final class LogHost implements AutoCloseable {
                 String name,
                 Endpoint own,
                 Optional<Path> usualFolder,
-                Function<Notices, Optional<Tls>> tls) {
-            Loop.refuseToWait();
+                Function<NoticeThrottle, Optional<Tls>> tls) {
+            HostEventLoop.refuseToWait();
             Path folder = directory != null || isInMemory ? directory : usualFolder.orElse(null);
             if (folder == null && !isInMemory) {
                 throw new RefusedException(name + " has no folder for its logs; give the builder directory(...), or"
                         + " say inMemory() if the logs may be lost");
             }
-            Setup setup = setup(founders.size());
+            HostSetup setup = setup(founders.size());
             String address = Objects.requireNonNull(founders.get(name));
-            Notices lines = new Notices(line -> setup.notice(name, line));
-            Local self = new Local(group, name, address, tls.apply(lines), timeout.toNanos(), lines);
-            Transport transport = new TcpTransport(self, own, founders, setup.protocol(), isInsecure);
+            NoticeThrottle lines = new NoticeThrottle(line -> setup.notice(name, line));
+            LocalEndpoint self = new LocalEndpoint(group, name, address, tls.apply(lines), timeout.toNanos(), lines);
+            FrameTransport transport = new TcpTransport(self, own, founders, setup.protocol(), isInsecure);
             Meters meters;
             try {
                 meters = registry == null && own.metricsPort() != 0
@@ -320,9 +320,9 @@ public final class LogHost implements AutoCloseable {
                 transport.close();
                 throw own.unbound(own.metricsPort(), e);
             }
-            Loop loop = new Loop(name, true);
+            HostEventLoop loop = new HostEventLoop(name, true);
             try {
-                Shell shell = Shell.start(name, founders, setup, loop, transport, folder, meters);
+                HostRunner shell = HostRunner.start(name, founders, setup, loop, transport, folder, meters);
                 shell.stopped().whenComplete((closed, failure) -> loop.end());
                 return new LogHost(shell, address, true);
             } catch (RuntimeException e) {
@@ -334,31 +334,31 @@ public final class LogHost implements AutoCloseable {
 
         /** Starts the members p0, p1, … in this JVM, in memory unless {@link #directory} was called. */
         public LocalGroup local(int n) {
-            Loop.refuseToWait();
+            HostEventLoop.refuseToWait();
             return new LocalGroup(n, setup(n), directory, registry);
         }
 
         static SortedMap<String, String> checked(Map<String, String> addresses) {
             SortedMap<String, String> founders = new TreeMap<>();
             addresses.forEach((member, address) -> {
-                String spelt = Address.parse(Objects.requireNonNull(address, "an address is null"))
+                String spelt = HostPort.parse(Objects.requireNonNull(address, "an address is null"))
                         .toString();
                 require(!founders.containsValue(spelt), "the address of " + member, spelt, "its own");
-                founders.put(Names.member(member), spelt);
+                founders.put(NameValidator.member(member), spelt);
             });
             return founders;
         }
 
-        Setup setup(int n) {
-            require(n >= 1 && n <= Limits.MEMBERS, "the number of members", n, "from 1 to " + Limits.MEMBERS);
+        HostSetup setup(int n) {
+            require(n >= 1 && n <= LogLimits.MEMBERS, "the number of members", n, "from 1 to " + LogLimits.MEMBERS);
             SlotProtocol slots = protocol == null ? SlotProtocol.standard() : protocol;
             slots.refuses(n).ifPresent(constraint -> {
                 throw new RefusedException(
                         slots.protocol().name() + " cannot run with " + n + " members: " + constraint);
             });
-            Settings settings =
-                    new Settings(timeout.toNanos(), patience.toNanos(), drift, snapshotBytes, Settings.shareOfHeap());
-            return new Setup(settings, slots, pendingBytes, notices, observers, LogException::stopped);
+            HostSettings settings = new HostSettings(
+                    timeout.toNanos(), patience.toNanos(), drift, snapshotBytes, HostSettings.shareOfHeap());
+            return new HostSetup(settings, slots, pendingBytes, notices, observers, LogException::stopped);
         }
     }
 }

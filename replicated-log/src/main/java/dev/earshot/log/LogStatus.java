@@ -1,7 +1,7 @@
 package dev.earshot.log;
 
-import dev.earshot.log.data.Seat;
-import dev.earshot.log.ports.Position;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.ports.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -53,7 +53,7 @@ public record LogStatus(
         members = List.copyOf(members);
     }
 
-    static LogStatus of(String log, String member, Position position) {
+    static LogStatus of(String log, String member, ReplicaStatus position) {
         return new LogStatus(
                 log,
                 member,
@@ -67,8 +67,8 @@ public record LogStatus(
                 Optional.ofNullable(position.stopped()));
     }
 
-    private static Member describe(Position.Member member) {
-        Seat seat = member.seat();
+    private static Member describe(ReplicaStatus.Member member) {
+        ConfiguredMember seat = member.seat();
         Role role = switch (seat.role()) {
             case VOTER -> member.seated() ? Role.VOTER : Role.JOINING;
             case JOINING -> Role.JOINING;

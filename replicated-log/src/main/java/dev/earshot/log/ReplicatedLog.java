@@ -1,11 +1,11 @@
 package dev.earshot.log;
 
-import dev.earshot.log.data.Change;
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.ports.Application;
-import dev.earshot.log.shell.Loop;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.ports.StateMachinePort;
+import dev.earshot.log.shell.HostEventLoop;
+import dev.earshot.log.shell.HostRunner;
 import dev.earshot.log.shell.OpenLog;
-import dev.earshot.log.shell.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedLog<S extends StateMachine> implements AutoCloseable {
     /** The largest command: 1 MiB. */
-    public static final int MAX_COMMAND_BYTES = Limits.COMMAND;
+    public static final int MAX_COMMAND_BYTES = LogLimits.COMMAND;
 
-    final Shell shell;
+    final HostRunner shell;
     final OpenLog open;
     private final S machine;
     private volatile boolean isClosed;
 
     /** Opens it, on the loop. */
-    ReplicatedLog(Shell shell, String name, S machine) {
+    ReplicatedLog(HostRunner shell, String name, S machine) {
         this.shell = shell;
         this.machine = machine;
         this.open = shell.open(name, new Machine(machine, shell::captured), machine::query);
@@ -60,7 +60,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         if (Objects.requireNonNull(command, "the command is null").length > MAX_COMMAND_BYTES) {
             return CompletableFuture.failedFuture(LogException.tooLarge(command.length));
         }
-        return new Pending.Append(this, command).send();
+        return new PendingRequest.Append(this, command).send();
     }
 
     /**
@@ -74,7 +74,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
             Read guarantee, Function<? super S, T> query) {
         Objects.requireNonNull(guarantee, "the guarantee is null");
         Objects.requireNonNull(query, "the query is null");
-        return new Pending.Query<S, T>(this, guarantee, machine, query).send();
+        return new PendingRequest.Query<S, T>(this, guarantee, machine, query).send();
     }
 
     /** How the log stands at this member, also after it has stopped. Other threads wait for the host's current step. */
@@ -92,22 +92,22 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
      * @throws dev.earshot.runtime.core.RefusedException if the address needs TLS
      */
     public CompletableFuture<Void> addVoter(String name, String address) {
-        return change(Change.Kind.VOTER, name, checked(address));
+        return change(MembershipChange.Kind.VOTER, name, checked(address));
     }
 
     /** As {@link #addVoter}, for a member that applies the log and does not vote. It also demotes a voter. */
     public CompletableFuture<Void> addLearner(String name, String address) {
-        return change(Change.Kind.LEARNER, name, checked(address));
+        return change(MembershipChange.Kind.LEARNER, name, checked(address));
     }
 
     /** Removes a member. If it leads, the next voter takes over. */
     public CompletableFuture<Void> remove(String name) {
-        return change(Change.Kind.REMOVE, name, "");
+        return change(MembershipChange.Kind.REMOVE, name, "");
     }
 
     /** Makes this voter the leader. */
     public CompletableFuture<Void> handOver(String name) {
-        return change(Change.Kind.LEAD, name, "");
+        return change(MembershipChange.Kind.LEAD, name, "");
     }
 
     private String checked(String address) {
@@ -117,8 +117,9 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         return address;
     }
 
-    private CompletableFuture<Void> change(Change.Kind kind, String name, String address) {
-        return new Pending.Reconfiguration(this, new Change(kind, Names.member(name), address)).send();
+    private CompletableFuture<Void> change(MembershipChange.Kind kind, String name, String address) {
+        return new PendingRequest.Reconfiguration(this, new MembershipChange(kind, NameValidator.member(name), address))
+                .send();
     }
 
     /**
@@ -134,7 +135,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
     public void close() {
         isClosed = true;
         CompletableFuture<?> closed = shell.loop().execute(() -> shell.close(open));
-        if (!Loop.isAnyLoop()) {
+        if (!HostEventLoop.isAnyLoop()) {
             closed.join();
         }
     }
@@ -149,7 +150,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         return refusal != null ? refusal : String.valueOf(open.replica().stopped());
     }
 
-    record Machine(StateMachine machine, Runnable onCapture) implements Application {
+    record Machine(StateMachine machine, Runnable onCapture) implements StateMachinePort {
         @Override
         public void advance(long millis) {
             machine.advance(millis);
@@ -162,7 +163,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
 
         @Override
         public byte[] prolong(byte[] command, long millis) {
-            return machine instanceof Internals.Expiring expiring ? expiring.prolong(command, millis) : command;
+            return machine instanceof LogInternals.Expiring expiring ? expiring.prolong(command, millis) : command;
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.earshot.log;
 
-import static dev.earshot.log.Journal.bytes;
+import static dev.earshot.log.ConcatenatingMachine.bytes;
 import static dev.earshot.log.Logs.append;
 import static dev.earshot.log.Logs.await;
 import static dev.earshot.log.Logs.failure;
@@ -51,17 +51,22 @@ class LocalGroupTest {
     @Test
     void a_command_at_any_member_gets_its_answer_and_index_and_each_read_keeps_its_guarantee() {
         try (LocalGroup group = LocalGroup.of(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             for (int i = 0; i < 3; i++) {
                 Result<byte[]> result = logs.get(i).append(bytes(i + ",")).join();
 
                 assertThat(result.index()).isEqualTo(i + 1);
                 assertThat(result.value()).asString(UTF_8).isEqualTo(Integer.toString(2 * i + 2));
                 Result<String> seen = new Result<>("0,1,2,".substring(0, 2 * i + 2), i + 1);
-                assertThat(logs.get(i).read(Read.STALE, Journal::text).join()).isEqualTo(seen);
-                for (ReplicatedLog<Journal> log : logs) {
-                    assertThat(log.read(Read.LEASE, Journal::text).join()).isEqualTo(seen);
-                    assertThat(log.read(Read.LINEARIZABLE, Journal::text).join())
+                assertThat(logs.get(i)
+                                .read(Read.STALE, ConcatenatingMachine::text)
+                                .join())
+                        .isEqualTo(seen);
+                for (ReplicatedLog<ConcatenatingMachine> log : logs) {
+                    assertThat(log.read(Read.LEASE, ConcatenatingMachine::text).join())
+                            .isEqualTo(seen);
+                    assertThat(log.read(Read.LINEARIZABLE, ConcatenatingMachine::text)
+                                    .join())
                             .isEqualTo(seen);
                 }
             }
@@ -93,7 +98,8 @@ class LocalGroupTest {
     @Test
     void commands_that_arrive_during_a_step_share_a_slot() {
         try (LocalGroup group = steady().local(3)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
             append(log, "first");
             long slot = log.status().slot();
 
@@ -110,7 +116,8 @@ class LocalGroupTest {
     @Test
     void a_command_from_a_callback_does_not_overtake_an_earlier_one_of_another_thread() {
         try (LocalGroup group = LocalGroup.of(3)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
             Runnable release = Logs.block(log);
             CompletableFuture<?> whileDraining = log.read(Read.STALE, machine -> log.append(bytes("2")));
             CompletableFuture<?> last = log.append(bytes("1")).thenCompose(first -> {
@@ -128,7 +135,8 @@ class LocalGroupTest {
     @Test
     void a_wait_on_the_thread_of_the_log_throws_and_the_log_goes_on() {
         try (LocalGroup group = LocalGroup.of(1)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
             List<Throwable> thrown = new ArrayList<>();
             log.read(Read.STALE, machine -> {
                         CompletableFuture<Long> stage = log.append(bytes("x")).thenApply(Result::index);
@@ -136,7 +144,7 @@ class LocalGroupTest {
                         thrown.add(assertThatThrownBy(stage::get).actual());
                         thrown.add(assertThatThrownBy(() -> stage.get(1, TimeUnit.DAYS))
                                 .actual());
-                        thrown.add(assertThatThrownBy(() -> group.open("b", Journal::new))
+                        thrown.add(assertThatThrownBy(() -> group.open("b", ConcatenatingMachine::new))
                                 .actual());
                         return log.status();
                     })
@@ -170,7 +178,8 @@ class LocalGroupTest {
     @Test
     void beyond_the_pending_bytes_a_command_fails_at_once_and_is_never_applied() {
         try (LocalGroup group = LogHost.builder().pendingBytes(500).local(3)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
             Runnable release = Logs.block(log);
             log.append(bytes("a"));
             CompletableFuture<?> admitted = log.append(bytes("b"));
@@ -193,16 +202,17 @@ class LocalGroupTest {
     @Test
     void without_a_majority_a_command_times_out_with_an_unknown_outcome_and_only_stale_reads_work() {
         try (LocalGroup group = quick().patience(Duration.ofMillis(20)).local(3)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
             group.stop(1);
             group.stop(2);
-            CompletableFuture<?> read = log.read(Read.LINEARIZABLE, Journal::text);
+            CompletableFuture<?> read = log.read(Read.LINEARIZABLE, ConcatenatingMachine::text);
             LogException timeout = failure(log.append(bytes("x")));
 
             assertThat(List.of(timeout.reason(), failure(read).reason())).containsOnly(Reason.TIMEOUT);
             assertThat(timeout.mayHaveBeenApplied()).isTrue();
             assertThat(failure(read).mayHaveBeenApplied()).isFalse();
-            assertThat(log.read(Read.STALE, Journal::text).join()).isEqualTo(new Result<>("", 0));
+            assertThat(log.read(Read.STALE, ConcatenatingMachine::text).join()).isEqualTo(new Result<>("", 0));
             await(log, status -> status.leader().isEmpty());
         }
     }
@@ -210,8 +220,10 @@ class LocalGroupTest {
     @Test
     void a_query_that_throws_fails_alone_and_a_command_that_throws_stops_its_log_only() {
         try (LocalGroup group = LocalGroup.of(1)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
-            ReplicatedLog<Journal> other = group.open("b", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> other =
+                    group.open("b", ConcatenatingMachine::new).get(0);
 
             assertThatThrownBy(log.read(Read.LINEARIZABLE, it -> it.text.charAt(7))::join)
                     .hasCauseInstanceOf(IndexOutOfBoundsException.class);
@@ -219,7 +231,8 @@ class LocalGroupTest {
             assertThat(failure(log.append(bytes("throw"))).mayHaveBeenApplied()).isTrue();
             assertThat(failure(log.stopped())).hasMessageContaining("ArithmeticException: planted");
             assertThat(log.status().stopped()).isPresent();
-            assertThat(failure(log.read(Read.STALE, Journal::text))).hasMessageContaining("planted");
+            assertThat(failure(log.read(Read.STALE, ConcatenatingMachine::text)))
+                    .hasMessageContaining("planted");
             assertThat(failure(log.append(bytes("y"))).mayHaveBeenApplied()).isFalse();
             assertThat(append(other, "z")).isEqualTo(1);
         }
@@ -229,7 +242,8 @@ class LocalGroupTest {
     void closing_completes_what_waits_refuses_the_rest_and_leaves_no_thread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         LocalGroup group = steady().local(3);
-        ReplicatedLog<Journal> log = group.open("a", Journal::new).get(2);
+        ReplicatedLog<ConcatenatingMachine> log =
+                group.open("a", ConcatenatingMachine::new).get(2);
         CompletableFuture<Result<byte[]>> waiting = log.append(bytes("x"));
 
         group.close();
@@ -242,7 +256,7 @@ class LocalGroupTest {
                 .allSatisfy(it -> assertThat(it).isCompleted());
         assertThat(failure(log.append(bytes("y")))).hasMessage("the log 'a' is closed at p2");
         assertThat(failure(log.append(bytes("y"))).mayHaveBeenApplied()).isFalse();
-        assertThatThrownBy(() -> group.host(0).open("b", new Journal()))
+        assertThatThrownBy(() -> group.host(0).open("b", new ConcatenatingMachine()))
                 .isInstanceOf(RefusedException.class)
                 .hasMessage("cannot open a log: p0 is closed");
         assertThatThrownBy(group::add).hasMessage("the group is closed");
@@ -254,7 +268,8 @@ class LocalGroupTest {
     @Test
     void a_group_can_be_closed_from_a_callback() {
         LocalGroup group = LocalGroup.of(3);
-        ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+        ReplicatedLog<ConcatenatingMachine> log =
+                group.open("a", ConcatenatingMachine::new).get(0);
 
         log.read(Read.LINEARIZABLE, machine -> {
                     group.close();
@@ -269,7 +284,7 @@ class LocalGroupTest {
     void status_and_metrics_show_leader_indexes_and_lag() {
         MeterRegistry registry = new SimpleMeterRegistry();
         try (LocalGroup group = steady().meters(registry).local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(0), "x");
             logs.get(0).handOver("p1").join();
             long index = append(logs.get(1), "y");
@@ -303,8 +318,9 @@ class LocalGroupTest {
     void a_thousand_logs_share_one_thread_and_a_bounded_number_of_meters() {
         MeterRegistry registry = new SimpleMeterRegistry();
         try (LocalGroup group = steady().meters(registry).local(3)) {
-            List<ReplicatedLog<Journal>> logs = IntStream.range(0, 1_000)
-                    .mapToObj(i -> group.open("log-" + i, Journal::new).get(i % 3))
+            List<ReplicatedLog<ConcatenatingMachine>> logs = IntStream.range(0, 1_000)
+                    .mapToObj(i ->
+                            group.open("log-" + i, ConcatenatingMachine::new).get(i % 3))
                     .toList();
             logs.stream().map(log -> log.append(bytes(log.name()))).toList().forEach(CompletableFuture::join);
 

@@ -3,12 +3,12 @@ package dev.earshot.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Part;
+import dev.earshot.log.data.BatchItem;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.store.DiskStore;
-import dev.earshot.log.store.Entry;
-import dev.earshot.log.store.Volume;
+import dev.earshot.log.store.StorageVolume;
+import dev.earshot.log.store.WalEntry;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import java.io.IOException;
@@ -43,13 +43,13 @@ class LogAdminTest {
     }
 
     private LogAdmin.Report recover(String member) {
-        return admin(member).recover(member, Map.of("a", new Journal()));
+        return admin(member).recover(member, Map.of("a", new ConcatenatingMachine()));
     }
 
     /** Leaves "x" in the backup and in the snapshot of p1, and "y" after it. */
     private Path write() {
         try (LocalGroup group = group()) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             Logs.append(logs.get(0), "x");
             LogAdmin.backup(logs.get(1), folder.resolve("backup"));
             Logs.append(logs.get(0), "y");
@@ -82,7 +82,7 @@ class LogAdminTest {
 
     private void assertAllVoteAndHave(String text) {
         try (LocalGroup group = group()) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             logs.forEach(Logs::awaitSeat);
             Logs.append(logs.get(2), "!");
             assertThat(logs).extracting(Logs::text).containsOnly(text + "!");
@@ -135,9 +135,10 @@ class LogAdminTest {
     /** Adds a vote for a command "z" in the next slot, as a crash before the decision leaves it. */
     private void vote(String member) {
         long slot = LogAdmin.check(folder.resolve(member)).slots().get("a") + 1;
-        Part chunk = Chunk.of(5, 0, 1, 0, Chunk.Kind.COMMAND, new byte[][] {Journal.bytes("z")});
+        BatchItem chunk =
+                RequestChunk.of(5, 0, 1, 0, RequestChunk.Kind.COMMAND, new byte[][] {ConcatenatingMachine.bytes("z")});
         try (DiskStore store = DiskStore.open(
-                Volume.of(folder.resolve(member)),
+                StorageVolume.of(folder.resolve(member)),
                 member,
                 Logs.quick().setup(3).identity(),
                 () -> 1,
@@ -146,11 +147,11 @@ class LogAdminTest {
                 1 << 20)) {
             store.append(
                     "a",
-                    new Entry.Voted(
+                    new WalEntry.Voted(
                             slot,
                             2,
                             new byte[0],
-                            List.of(Batch.takeover(member), new Batch(1, 1, "p0", List.of(chunk)))));
+                            List.of(LogBatch.takeover(member), new LogBatch(1, 1, "p0", List.of(chunk)))));
         }
     }
 
@@ -173,11 +174,13 @@ class LogAdminTest {
         flip("p1", "snapshot");
 
         try (LocalGroup group = group()) {
-            ReplicatedLog<Journal> survivor = group.host(0).open("a", new Journal());
+            ReplicatedLog<ConcatenatingMachine> survivor = group.host(0).open("a", new ConcatenatingMachine());
 
-            assertThat(Logs.failure(group.host(1).open("a", new Journal()).stopped()))
+            assertThat(Logs.failure(
+                            group.host(1).open("a", new ConcatenatingMachine()).stopped()))
                     .hasMessageContaining("this folder has no seat in the log of p0");
-            assertThat(Logs.failure(group.host(2).open("a", new Journal()).stopped()))
+            assertThat(Logs.failure(
+                            group.host(2).open("a", new ConcatenatingMachine()).stopped()))
                     .hasMessageContaining("p0 is in a new group");
             assertThat(Logs.text(survivor)).isEqualTo("xy");
         }
@@ -192,11 +195,12 @@ class LogAdminTest {
         admin("p0").restore(backup);
 
         try (LocalGroup group = group()) {
-            ReplicatedLog<Journal> survivor = group.host(1).open("a", new Journal());
-            Logs.awaitSeat(group.host(2).open("a", new Journal()));
+            ReplicatedLog<ConcatenatingMachine> survivor = group.host(1).open("a", new ConcatenatingMachine());
+            Logs.awaitSeat(group.host(2).open("a", new ConcatenatingMachine()));
             Logs.append(survivor, "!");
 
-            assertThat(Logs.failure(group.host(0).open("a", new Journal()).stopped()))
+            assertThat(Logs.failure(
+                            group.host(0).open("a", new ConcatenatingMachine()).stopped()))
                     .hasMessageContaining("is in another group that was restored or recovered from the same log");
             assertThat(Logs.text(survivor)).isEqualTo("xy!");
         }
@@ -247,7 +251,7 @@ class LogAdminTest {
         try (LogHost host = Logs.steady().join(one, "p0");
                 LogClient client =
                         LogClient.builder().patience(Duration.ofMinutes(5)).connect(one, "a")) {
-            Logs.append(host.open("a", new Journal()), large);
+            Logs.append(host.open("a", new ConcatenatingMachine()), large);
             LogAdmin.backup(client, folder.resolve("backup"));
             flip("journal/p0-log", "snapshot");
 
@@ -267,7 +271,8 @@ class LogAdminTest {
         byte[] before = Files.readAllBytes(backup);
 
         try (LocalGroup group = Logs.quick().inMemory().local(1)) {
-            ReplicatedLog<Journal> stranger = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> stranger =
+                    group.open("a", ConcatenatingMachine::new).get(0);
             assertThatThrownBy(() -> LogAdmin.backup(stranger, backup))
                     .hasMessage(
                             backup
@@ -276,7 +281,8 @@ class LogAdminTest {
         assertThat(backup).hasBinaryContent(before);
         long slot = LogAdmin.check(backup).slots().get("a");
         try (LocalGroup group = group()) {
-            assertThat(LogAdmin.backup(group.open("a", Journal::new).get(0), backup)
+            assertThat(LogAdmin.backup(
+                                    group.open("a", ConcatenatingMachine::new).get(0), backup)
                             .slots()
                             .get("a"))
                     .isGreaterThan(slot);

@@ -54,12 +54,12 @@ class LogHostTest {
         return GroupConfig.read(Loopback.write(folder, n, more));
     }
 
-    private ReplicatedLog<Journal> open(LogHost host) {
+    private ReplicatedLog<ConcatenatingMachine> open(LogHost host) {
         hosts.add(host);
-        return host.open("a", new Journal());
+        return host.open("a", new ConcatenatingMachine());
     }
 
-    private List<ReplicatedLog<Journal>> start(LogHost.Builder builder, GroupConfig group) {
+    private List<ReplicatedLog<ConcatenatingMachine>> start(LogHost.Builder builder, GroupConfig group) {
         return group.processes().stream()
                 .map(name -> open(builder.join(group, name)))
                 .toList();
@@ -72,7 +72,7 @@ class LogHostTest {
         GroupConfig group = group(3, "");
         String large = "x".repeat(ReplicatedLog.MAX_COMMAND_BYTES);
         LogHost.Builder builder = builder().snapshotBytes(1 << 20);
-        List<ReplicatedLog<Journal>> logs = start(builder, group);
+        List<ReplicatedLog<ConcatenatingMachine>> logs = start(builder, group);
         append(logs.get(1), large);
         append(logs.get(2), "a");
         logs.forEach(log -> await(log, status -> status.snapshotSlot() > 0));
@@ -100,7 +100,7 @@ class LogHostTest {
         GroupConfig group = group(3, "tls {}");
         group.makeTestCertificates();
         Map<String, String> addresses = new TreeMap<>();
-        List<ReplicatedLog<Journal>> logs = new ArrayList<>();
+        List<ReplicatedLog<ConcatenatingMachine>> logs = new ArrayList<>();
         for (int p = 0; p < 3; p++) {
             addresses.put("p" + p, "127.0.0.1:" + group.members().get(p).port());
         }
@@ -141,11 +141,11 @@ class LogHostTest {
     @Tag("medium")
     @Test
     void a_state_machine_that_leaves_an_interrupt_set_does_not_stop_the_host() throws IOException {
-        ReplicatedLog<Journal> log = start(builder(), group(1, "")).get(0);
+        ReplicatedLog<ConcatenatingMachine> log = start(builder(), group(1, "")).get(0);
 
         var appended = log.read(Read.STALE, machine -> {
             Thread.currentThread().interrupt();
-            return log.append(Journal.bytes("a"));
+            return log.append(ConcatenatingMachine.bytes("a"));
         });
 
         assertThat(appended.join().value().join().index()).isEqualTo(1);
@@ -188,7 +188,7 @@ class LogHostTest {
                         () -> builder().directory(folder.resolve("group.conf")).join(group, "p0"))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("group.conf");
-        ReplicatedLog<Journal> log = open(builder().directory(own).join(group, "p0"));
+        ReplicatedLog<ConcatenatingMachine> log = open(builder().directory(own).join(group, "p0"));
         open(builder().join(group, "p1"));
         assertThat(append(log, "a")).isEqualTo(1);
     }
@@ -210,10 +210,10 @@ class LogHostTest {
         String noTls = wildcard + " is not a loopback address, and there is no TLS: anybody could vote and append;"
                 + " give the builder tls(...), or say insecure()";
         assertRefused(() -> builder().inMemory().join(Map.of("p0", wildcard), "p0"), noTls);
-        ReplicatedLog<Journal> log = open(builder().inMemory().join(one, "p0"));
+        ReplicatedLog<ConcatenatingMachine> log = open(builder().inMemory().join(one, "p0"));
         assertRefused(() -> log.addVoter("p1", wildcard).join(), noTls);
         assertRefused(
-                () -> hosts.get(0).open("a", new Journal()),
+                () -> hosts.get(0).open("a", new ConcatenatingMachine()),
                 "the log a was opened before; a member opens each log once");
         assertThat(append(log, "a")).isEqualTo(1);
     }
@@ -236,10 +236,13 @@ class LogHostTest {
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith("UniformVoting cannot decide the slots of a log");
         try (LocalGroup group = LocalGroup.of(2)) {
-            Journal shared = new Journal();
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ConcatenatingMachine shared = new ConcatenatingMachine();
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
 
-            assertIllegal(() -> group.open("a\nb", Journal::new), "'a?b' cannot name a log; take 1 to 255 ASCII");
+            assertIllegal(
+                    () -> group.open("a\nb", ConcatenatingMachine::new),
+                    "'a?b' cannot name a log; take 1 to 255 ASCII");
             assertIllegal(() -> group.open("b", () -> shared), "each member needs a state machine of its own");
             assertIllegal(() -> log.addVoter("client", "local:3").join(), "'client' cannot name a member");
             assertThatThrownBy(() -> log.append(null).join()).hasMessage("the command is null");

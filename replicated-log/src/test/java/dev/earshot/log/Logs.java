@@ -24,11 +24,11 @@ final class Logs {
     }
 
     static long append(ReplicatedLog<?> log, String command) {
-        return log.append(Journal.bytes(command)).join().index();
+        return log.append(ConcatenatingMachine.bytes(command)).join().index();
     }
 
-    static String text(ReplicatedLog<? extends Journal> log) {
-        return log.read(Read.LINEARIZABLE, Journal::text).join().value();
+    static String text(ReplicatedLog<? extends ConcatenatingMachine> log) {
+        return log.read(Read.LINEARIZABLE, ConcatenatingMachine::text).join().value();
     }
 
     static LogException failure(CompletableFuture<?> future) {

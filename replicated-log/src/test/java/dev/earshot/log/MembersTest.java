@@ -1,6 +1,6 @@
 package dev.earshot.log;
 
-import static dev.earshot.log.Journal.bytes;
+import static dev.earshot.log.ConcatenatingMachine.bytes;
 import static dev.earshot.log.Logs.append;
 import static dev.earshot.log.Logs.await;
 import static dev.earshot.log.Logs.awaitSeat;
@@ -11,8 +11,8 @@ import static dev.earshot.log.Logs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.log.LogException.Reason;
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.protocols.consensus.OneThirdRule;
@@ -64,10 +64,10 @@ class MembersTest {
     @Test
     void a_change_that_would_stop_the_log_is_refused() {
         try (LocalGroup group = quick().local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(0), "a");
             group.stop(2);
-            for (ReplicatedLog<Journal> log : logs.subList(0, 2)) {
+            for (ReplicatedLog<ConcatenatingMachine> log : logs.subList(0, 2)) {
                 await(log, status -> !status.members().get(2).reachable());
             }
 
@@ -81,10 +81,10 @@ class MembersTest {
     @Test
     void of_two_removals_at_once_that_together_would_stop_the_log_one_is_refused() {
         try (LocalGroup group = quick().local(4)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(0), "a");
             group.stop(3);
-            for (ReplicatedLog<Journal> log : logs.subList(0, 3)) {
+            for (ReplicatedLog<ConcatenatingMachine> log : logs.subList(0, 3)) {
                 await(log, status -> !status.members().get(3).reachable());
             }
 
@@ -105,7 +105,7 @@ class MembersTest {
     }
 
     private static void replaceTheLeader(LocalGroup group) {
-        List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+        List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
         append(logs.get(0), "a");
         CompletableFuture<?> waiting = logs.get(2).append(bytes("b"));
         group.stop(0);
@@ -116,13 +116,13 @@ class MembersTest {
         await(
                 logs.get(1),
                 status -> status.leader().filter(name -> !name.equals("p0")).isPresent());
-        assertThat(text(group.restart(0).open("a", new Journal()))).isEqualTo("abc");
+        assertThat(text(group.restart(0).open("a", new ConcatenatingMachine()))).isEqualTo("abc");
     }
 
     @Test
     void a_leader_that_is_closed_hands_over_without_a_timeout() {
         try (LocalGroup group = steady().local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             logs.forEach(log -> append(log, "x"));
 
             group.host(0).close();
@@ -136,10 +136,10 @@ class MembersTest {
     @Test
     void a_learner_is_added_and_promoted_and_the_leader_is_removed() {
         try (LocalGroup group = quick().local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(0), "a");
             LogHost host = group.add();
-            ReplicatedLog<Journal> added = host.open("a", new Journal());
+            ReplicatedLog<ConcatenatingMachine> added = host.open("a", new ConcatenatingMachine());
 
             logs.get(1).addLearner("p3", host.address()).join();
             assertThat(text(added)).isEqualTo("a");
@@ -162,10 +162,10 @@ class MembersTest {
     @Test
     void a_member_with_a_new_disk_catches_up_and_votes_again() {
         try (LocalGroup group = quick().local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(1), "a");
 
-            ReplicatedLog<Journal> replaced = group.restart(2).open("a", new Journal());
+            ReplicatedLog<ConcatenatingMachine> replaced = group.restart(2).open("a", new ConcatenatingMachine());
             awaitSeat(replaced);
             // it is answered once all earlier changes are in effect
             replaced.handOver("p2").join();
@@ -179,16 +179,18 @@ class MembersTest {
     @Test
     void the_only_founder_of_a_log_that_has_grown_joins_it_with_a_new_disk() {
         try (LocalGroup group = steady().local(1)) {
-            ReplicatedLog<Journal> first = group.host(0).open("a", new Journal());
+            ReplicatedLog<ConcatenatingMachine> first = group.host(0).open("a", new ConcatenatingMachine());
             append(first, "a");
             LogHost host = group.add();
-            ReplicatedLog<Journal> added = host.open("a", new Journal());
+            ReplicatedLog<ConcatenatingMachine> added = host.open("a", new ConcatenatingMachine());
             first.addVoter("p1", host.address()).join();
             awaitSeat(added);
             added.addLearner("p0", "").join();
 
-            assertThat(text(group.restart(0).open("a", new Journal()))).isEqualTo("a");
-            assertThat(append(group.open("b", Journal::new).get(0), "b")).isEqualTo(1);
+            assertThat(text(group.restart(0).open("a", new ConcatenatingMachine())))
+                    .isEqualTo("a");
+            assertThat(append(group.open("b", ConcatenatingMachine::new).get(0), "b"))
+                    .isEqualTo(1);
         }
     }
 
@@ -196,8 +198,8 @@ class MembersTest {
     @Tag("slow")
     void a_command_from_the_callback_of_a_read_that_timed_out_times_out_too() {
         try (LocalGroup group = quick().patience(Duration.ofMillis(600)).local(1)) {
-            group.host(0).open("a", new Journal());
-            ReplicatedLog<Journal> alone = group.add().open("a", new Journal());
+            group.host(0).open("a", new ConcatenatingMachine());
+            ReplicatedLog<ConcatenatingMachine> alone = group.add().open("a", new ConcatenatingMachine());
             await(alone, status -> !status.members().isEmpty());
             group.stop(0);
 
@@ -212,7 +214,7 @@ class MembersTest {
     void a_member_whose_state_differs_stops_and_says_so() {
         List<String> notices = new CopyOnWriteArrayList<>();
         try (LocalGroup group = quick().notices(notices::add).local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(2), "");
             logs.get(2)
                     .read(Read.STALE, machine -> machine.text.append("planted"))
@@ -233,7 +235,7 @@ class MembersTest {
         CountDownLatch released = new CountDownLatch(1);
         LogHost.Builder builder = quick().directory(folder).snapshotBytes(1);
         try (LocalGroup group = builder.local(1)) {
-            ReplicatedLog<Journal> log = group.host(0).open("a", new Journal() {
+            ReplicatedLog<ConcatenatingMachine> log = group.host(0).open("a", new ConcatenatingMachine() {
                 @Override
                 public Snapshot snapshot() {
                     Snapshot captured = super.snapshot();
@@ -252,7 +254,8 @@ class MembersTest {
         }
 
         try (LocalGroup group = builder.local(1)) {
-            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+            ReplicatedLog<ConcatenatingMachine> log =
+                    group.open("a", ConcatenatingMachine::new).get(0);
 
             assertThat(text(log)).isEqualTo("ab");
             assertThat(log.read(Read.STALE, it -> it.restores).join().value()).isEqualTo(1);
@@ -262,9 +265,9 @@ class MembersTest {
     @Test
     void a_failure_within_a_step_stops_the_host_which_says_why() {
         List<String> notices = new CopyOnWriteArrayList<>();
-        LogHost.Builder builder = Internals.observe(quick().notices(notices::add), FullDisk::new);
+        LogHost.Builder builder = LogInternals.observe(quick().notices(notices::add), FullDisk::new);
         try (LocalGroup group = builder.local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             String why = "p2 has stopped: the disk is full";
 
             assertThat(failure(logs.get(2).append(bytes("a"))))
@@ -291,8 +294,8 @@ class MembersTest {
         public void closed(String log, long slot, int process, int round, PidSet heard, Object[] state) {}
 
         @Override
-        public void committed(String log, long slot, Batch value, boolean own) {
-            if (member.equals("p2") && value.parts().stream().anyMatch(Chunk.class::isInstance)) {
+        public void committed(String log, long slot, LogBatch value, boolean own) {
+            if (member.equals("p2") && value.parts().stream().anyMatch(RequestChunk.class::isInstance)) {
                 throw new UncheckedIOException("the disk is full", new IOException());
             }
         }

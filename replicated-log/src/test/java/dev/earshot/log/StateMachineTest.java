@@ -1,6 +1,6 @@
 package dev.earshot.log;
 
-import static dev.earshot.log.Journal.bytes;
+import static dev.earshot.log.ConcatenatingMachine.bytes;
 import static dev.earshot.log.Logs.append;
 import static dev.earshot.log.Logs.await;
 import static dev.earshot.log.Logs.failure;
@@ -25,30 +25,31 @@ class StateMachineTest {
     @Tag("slow")
     void a_member_whose_restore_throws_an_error_at_the_start_takes_no_part(@TempDir Path folder) {
         try (LocalGroup group = quick().directory(folder).snapshotBytes(1).local(3)) {
-            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            List<ReplicatedLog<ConcatenatingMachine>> logs = group.open("a", ConcatenatingMachine::new);
             append(logs.get(2), "a");
             await(logs.get(2), status -> status.snapshotSlot() > 0);
-            Journal broken = new Journal() {
+            ConcatenatingMachine broken = new ConcatenatingMachine() {
                 @Override
                 public void restore(InputStream in) {
                     throw new NoClassDefFoundError("planted");
                 }
             };
 
-            ReplicatedLog<Journal> stopped = group.restart(2).open("a", broken);
+            ReplicatedLog<ConcatenatingMachine> stopped = group.restart(2).open("a", broken);
             append(logs.get(0), "b");
 
             assertThat(failure(stopped.stopped())).hasMessageContaining("failed to restore");
             assertThat(broken.text()).isEmpty();
-            assertThat(text(group.restart(2).open("a", new Journal()))).isEqualTo("ab");
+            assertThat(text(group.restart(2).open("a", new ConcatenatingMachine())))
+                    .isEqualTo("ab");
         }
     }
 
     @Test
     void an_error_of_apply_stops_its_log_only() {
         try (LocalGroup group = quick().local(1)) {
-            ReplicatedLog<Journal> other = group.host(0).open("other", new Journal());
-            ReplicatedLog<Journal> log = group.host(0).open("a", new Journal() {
+            ReplicatedLog<ConcatenatingMachine> other = group.host(0).open("other", new ConcatenatingMachine());
+            ReplicatedLog<ConcatenatingMachine> log = group.host(0).open("a", new ConcatenatingMachine() {
                 @Override
                 public byte[] apply(byte[] command) {
                     throw new ExceptionInInitializerError("planted");
@@ -63,9 +64,9 @@ class StateMachineTest {
     @Test
     void a_machine_that_cannot_read_a_fetched_snapshot_stops_its_log_only() {
         try (LocalGroup group = quick().snapshotBytes(1).local(1)) {
-            append(group.host(0).open("a", new Journal()), "a");
+            append(group.host(0).open("a", new ConcatenatingMachine()), "a");
             LogHost host = group.add();
-            ReplicatedLog<Journal> log = host.open("a", new Journal() {
+            ReplicatedLog<ConcatenatingMachine> log = host.open("a", new ConcatenatingMachine() {
                 @Override
                 public void restore(InputStream in) throws IOException {
                     throw new EOFException("planted");
@@ -80,17 +81,17 @@ class StateMachineTest {
     @Test
     void a_member_that_is_restored_gets_the_same_calls_of_advance_as_the_others() {
         try (LocalGroup group = quick().snapshotBytes(1).local(1)) {
-            ReplicatedLog<Journal> first = group.host(0).open("a", new Ticking());
+            ReplicatedLog<ConcatenatingMachine> first = group.host(0).open("a", new Ticking());
             append(first, "a");
 
-            ReplicatedLog<Journal> restored = group.add().open("a", new Ticking());
+            ReplicatedLog<ConcatenatingMachine> restored = group.add().open("a", new Ticking());
 
             assertThat(text(restored)).isEqualTo(text(first)).isEqualTo(".a");
         }
     }
 
     /** Does a piece of work whenever it is given the time. */
-    private static final class Ticking extends Journal {
+    private static final class Ticking extends ConcatenatingMachine {
         @Override
         public void advance(long millis) {
             text.append('.');

@@ -33,7 +33,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     final Round<Object>[] rounds;
     final RoundOrder order;
     /** Null unless the process is a sequence. */
-    final Joint joint;
+    final SequenceDriver joint;
 
     private int index;
     /** Null if all values of the algorithm are immutable. */

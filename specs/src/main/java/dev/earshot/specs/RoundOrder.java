@@ -1,7 +1,7 @@
 package dev.earshot.specs;
 
-import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.RecordAttachment;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,12 +21,12 @@ public record RoundOrder(int opening, int perPhase) {
 
     /** The order of a list from a released signature; a list without an attached order is one phase. */
     public static RoundOrder attachedTo(List<?> byPlace) {
-        return Attachment.of(byPlace, RoundOrder.class).orElseGet(() -> new RoundOrder(0, byPlace.size()));
+        return RecordAttachment.of(byPlace, RoundOrder.class).orElseGet(() -> new RoundOrder(0, byPlace.size()));
     }
 
     /** A copy of the list that carries this order through a released signature. */
     public <T> List<T> attachTo(List<T> byPlace) {
-        return opening == 0 ? List.copyOf(byPlace) : Attachment.attach(byPlace, this);
+        return opening == 0 ? List.copyOf(byPlace) : RecordAttachment.attach(byPlace, this);
     }
 
     /** The number of places. */

@@ -65,7 +65,7 @@ public abstract class RoundProcess<I, O> {
     int phase;
     RoundOrder order;
     /** Null unless this is a sequence. */
-    Joint joint;
+    SequenceDriver joint;
 
     Coordinators coordinators;
     Coins coins;

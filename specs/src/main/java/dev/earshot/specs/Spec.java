@@ -1,6 +1,6 @@
 package dev.earshot.specs;
 
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +60,7 @@ public final class Spec<P> {
 
     /** An empty specification of an algorithm whose phase has rounds of these classes, in order. */
     public Spec(List<Class<?>> phase) {
-        this.phase = Attachment.copyOf(phase);
+        this.phase = RecordAttachment.copyOf(phase);
     }
 
     /** Which parameters and n are allowed: a condition on any one process, over its parameters and n(). */
@@ -311,7 +311,7 @@ public final class Spec<P> {
                             String name = frame.getClassName();
                             return !name.equals(Spec.class.getName())
                                     && !name.equals(Proof.class.getName())
-                                    && !name.equals(OfPart.class.getName())
+                                    && !name.equals(SequenceSpecBuilder.class.getName())
                                     && !name.equals(Spec.class.getPackageName() + ".sequence.Sequence")
                                     && !name.equals(GoodPhases.class.getName())
                                     && !name.equals(Ballots.class.getName())

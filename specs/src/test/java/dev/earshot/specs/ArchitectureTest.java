@@ -23,7 +23,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule no_list_hides_data = classes()
             .should(new HiddenData(
-                    Set.of("Attachment$Carrier", "Json$1", "Alterations$1"), Set.of("RoundOrder", "Spec", "Trace")));
+                    Set.of("RecordAttachment$Carrier", "Json$1", "Alterations$1"),
+                    Set.of("RoundOrder", "Spec", "Trace")));
 
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files =

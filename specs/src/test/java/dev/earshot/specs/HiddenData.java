@@ -4,7 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +15,7 @@ public final class HiddenData extends ArchCondition<JavaClass> {
 
     /**
      * @param lists the classes that only compute or pack their elements, without their package
-     * @param conversions the classes that convert to and from released types, which may use {@link Attachment}
+     * @param conversions the classes that convert to and from released types, which may use {@link RecordAttachment}
      */
     public HiddenData(Set<String> lists, Set<String> conversions) {
         super("keep their data in fields");
@@ -31,7 +31,7 @@ public final class HiddenData extends ArchCondition<JavaClass> {
         }
         if (!conversions.contains(name)
                 && type.getAccessesFromSelf().stream()
-                        .anyMatch(it -> it.getTargetOwner().isEquivalentTo(Attachment.class))) {
+                        .anyMatch(it -> it.getTargetOwner().isEquivalentTo(RecordAttachment.class))) {
             events.add(SimpleConditionEvent.violated(type, name + " uses an attachment; use the internal model"));
         }
     }

@@ -4,7 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,7 @@ class HiddenDataTest {
 
     interface Attaching {
         static List<String> names() {
-            return Attachment.attach(List.of("a"), 1);
+            return RecordAttachment.attach(List.of("a"), 1);
         }
     }
 

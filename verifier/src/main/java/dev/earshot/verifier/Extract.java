@@ -25,7 +25,7 @@ public final class Extract {
     private Extract(String className, Reading reading) {
         this.className = className;
         this.refusals = reading.refusals().stream()
-                .map(refusal -> new Refusal(Internals.place(className, refusal.where()), refusal.toString()))
+                .map(refusal -> new Refusal(ApiTypeFactory.place(className, refusal.where()), refusal.toString()))
                 .toList();
         this.system = reading.system().map(TransitionSystem::model);
         this.obligations = system.map(Obligations::of).orElse(List.of());
@@ -49,8 +49,8 @@ public final class Extract {
     /** The obligations, in the order in which reports show it. */
     public List<Goal> goals() {
         return obligations.stream()
-                .map(obligation ->
-                        new Goal(obligation.name(), obligation.claim(), Internals.place(className, obligation.where())))
+                .map(obligation -> new Goal(
+                        obligation.name(), obligation.claim(), ApiTypeFactory.place(className, obligation.where())))
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Outcome;
@@ -75,7 +75,7 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         }
         Prover prover = new Prover(options.proving());
         RoundSystem stated = reading.system().get().model();
-        RoundSystem system = RoutineInvariants.added(reader, protocol, stated, prover);
+        RoundSystem system = AuxiliaryInvariants.added(reader, protocol, stated, prover);
         Session session = new Session(system, prover);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
             List<ProofObligation> obligations = session.proofObligations();

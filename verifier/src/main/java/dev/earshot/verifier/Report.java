@@ -1,6 +1,6 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.scope.Premise;
 import dev.earshot.verifier.scope.VerdictScope;
@@ -60,7 +60,7 @@ public record Report(
      * inferred invariant is also among the claims, with its verdict.
      */
     public List<String> inferred() {
-        return Accounting.inferred(this).map(Inferred::statements).orElse(List.of());
+        return ClaimAccounting.inferred(this).map(InferenceSummary::statements).orElse(List.of());
     }
 
     /** One round: the simple name of its class, and the line where its {@code update} begins. */
@@ -209,8 +209,8 @@ public record Report(
     public Report {
         rounds = List.copyOf(rounds);
         refusals = List.copyOf(refusals);
-        claims = Attachment.copyOf(claims);
-        notes = Attachment.copyOf(notes);
+        claims = RecordAttachment.copyOf(claims);
+        notes = RecordAttachment.copyOf(notes);
         explored = List.copyOf(explored);
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     }
@@ -226,6 +226,6 @@ public record Report(
                 .isPresent()) {
             return 4;
         }
-        return Accounting.of(this).outcome().exitCode();
+        return ClaimAccounting.of(this).outcome().exitCode();
     }
 }

@@ -1,8 +1,8 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Wording;
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import java.util.HashMap;
@@ -22,29 +22,33 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record ReportDetails(
-        List<Account.Entry> stated,
+        List<ClaimStatusTable.Entry> stated,
         Set<String> asked,
         Map<String, String> rounds,
         String nothingClaimed,
-        Optional<Inferred> inferred,
-        List<Liveness> liveness) {
+        Optional<InferenceSummary> inferred,
+        List<LivenessRequirements> liveness) {
     static ReportDetails of(
-            Protocol<?> protocol, Set<String> asked, Optional<Inferred> inferred, List<Liveness> liveness) {
-        List<Account.Entry> stated = Account.of(protocol.spec()).entries();
+            Protocol<?> protocol,
+            Set<String> asked,
+            Optional<InferenceSummary> inferred,
+            List<LivenessRequirements> liveness) {
+        List<ClaimStatusTable.Entry> stated =
+                ClaimStatusTable.of(protocol.spec()).entries();
         Map<String, String> rounds =
-                new HashMap<>(inferred.map(Inferred::rounds).orElse(Map.of()));
-        stated.forEach(claim -> rounds.put(claim.name(), Wording.rounds(protocol.spec(), claim.name())));
-        String nothingClaimed = stated.isEmpty() ? Wording.nothingClaimed(protocol) : "";
+                new HashMap<>(inferred.map(InferenceSummary::rounds).orElse(Map.of()));
+        stated.forEach(claim -> rounds.put(claim.name(), ClaimMessages.rounds(protocol.spec(), claim.name())));
+        String nothingClaimed = stated.isEmpty() ? ClaimMessages.nothingClaimed(protocol) : "";
         return new ReportDetails(stated, Set.copyOf(asked), rounds, nothingClaimed, inferred, List.copyOf(liveness));
     }
 
     /** Empty for a report that a program has put together. */
     static Optional<ReportDetails> of(Report report) {
-        return Attachment.of(report.claims(), ReportDetails.class);
+        return RecordAttachment.of(report.claims(), ReportDetails.class);
     }
 
     /** The claims for a report with these details. */
     List<ClaimReport> attachTo(List<ClaimReport> claims) {
-        return Attachment.attach(claims, this);
+        return RecordAttachment.attach(claims, this);
     }
 }

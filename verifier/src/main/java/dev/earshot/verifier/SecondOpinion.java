@@ -1,9 +1,9 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.SecondSolver.Answer;
-import dev.earshot.verifier.smt.Evidence;
-import dev.earshot.verifier.smt.script.Derivation;
+import dev.earshot.verifier.smt.ProofEvidence;
+import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.script.Script;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 public record SecondOpinion(String solver, List<Opinion> opinions) {
     /** Copies the list. */
     public SecondOpinion {
-        opinions = Attachment.copyOf(opinions);
+        opinions = RecordAttachment.copyOf(opinions);
     }
 
     /** Whether the second solver confirms the proof. */
@@ -89,18 +89,22 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
 
     /** How many of the clauses that the proofs used were derived by the kernel; a clause counts once in each part. */
     public int derived() {
-        return Attachment.of(opinions, Clauses.class).map(Clauses::derived).orElse(0);
+        return RecordAttachment.of(opinions, Clauses.class)
+                .map(Clauses::derived)
+                .orElse(0);
     }
 
     /** How many of them were not derived. No proof with such a clause is confirmed. */
     public int notDerived() {
-        return Attachment.of(opinions, Clauses.class).map(Clauses::notDerived).orElse(0);
+        return RecordAttachment.of(opinions, Clauses.class)
+                .map(Clauses::notDerived)
+                .orElse(0);
     }
 
     private record Clauses(int derived, int notDerived) {}
 
     private static List<Opinion> counted(List<Opinion> opinions, int derived, int notDerived) {
-        return Attachment.attach(opinions, new Clauses(derived, notDerived));
+        return RecordAttachment.attach(opinions, new Clauses(derived, notDerived));
     }
 
     /** The opinions of one solver as one. */
@@ -114,7 +118,8 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
     }
 
     /** What the solver says of one proof: of its parts, and of the ground steps that derive their clauses. */
-    static SecondOpinion of(SecondSolver solver, String obligation, Evidence evidence) throws InterruptedException {
+    static SecondOpinion of(SecondSolver solver, String obligation, ProofEvidence evidence)
+            throws InterruptedException {
         List<String> scripts = evidence.scripts();
         Map<String, Answer> answers = new HashMap<>();
         List<Doubt> doubts = new ArrayList<>();
@@ -164,15 +169,15 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
                 : Optional.of(new Doubt(Outcome.NOT_CONFIRMED, "it says unknown to " + open + ofAll));
     }
 
-    private static Optional<Doubt> ofClause(Derivation derivation, Map<String, Answer> answers) {
+    private static Optional<Doubt> ofClause(ClauseDerivation derivation, Map<String, Answer> answers) {
         String clause = "the clause \"" + derivation.origin() + "\" is not derived: ";
-        if (derivation instanceof Derivation.Refused refused) {
+        if (derivation instanceof ClauseDerivation.Refused refused) {
             return Optional.of(new Doubt(Outcome.CONTRADICTED, clause + refused.why()));
         }
-        if (derivation instanceof Derivation.Missing missing) {
+        if (derivation instanceof ClauseDerivation.Missing missing) {
             return Optional.of(new Doubt(Outcome.NOT_CONFIRMED, clause + missing.why()));
         }
-        List<Answer> given = ((Derivation.Steps) derivation)
+        List<Answer> given = ((ClauseDerivation.Steps) derivation)
                 .scripts().stream().map(answers::get).toList();
         if (given.contains(Answer.SATISFIABLE)) {
             return Optional.of(new Doubt(Outcome.CONTRADICTED, clause + "a ground step has a counterexample"));

@@ -1,10 +1,10 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.LemmaFolder;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
@@ -19,9 +19,9 @@ import java.util.function.Function;
  * for each false claim.
  */
 public final class Verifier {
-    private final Backend backend = Backend.load();
-    private final Backend.Setup setup;
-    private final Set<Scheduler> running = ConcurrentHashMap.newKeySet();
+    private final VerificationBackend backend = VerificationBackend.load();
+    private final VerificationBackend.Setup setup;
+    private final Set<VerificationScheduler> running = ConcurrentHashMap.newKeySet();
     private volatile boolean isCancelled;
 
     /** A verifier with the usual options, quoting sources where builds customarily keep them. */
@@ -36,8 +36,14 @@ public final class Verifier {
 
     /** A verifier with these options that reuses the results in the store. */
     public Verifier(Options options, Progress progress, Reader reader, ProofStore store) {
-        this(new Backend.Setup(
-                options, progress, reader, store, Optional.empty(), Backend.Inference.SUGGEST, Optional.empty()));
+        this(new VerificationBackend.Setup(
+                options,
+                progress,
+                reader,
+                store,
+                Optional.empty(),
+                VerificationBackend.InferenceMode.SUGGEST,
+                Optional.empty()));
     }
 
     /**
@@ -52,17 +58,17 @@ public final class Verifier {
 
     /** A verifier that proves everything anew and asks a second solver about every proof. */
     public Verifier(Options options, Progress progress, Reader reader, SecondSolver second) {
-        this(new Backend.Setup(
+        this(new VerificationBackend.Setup(
                 options,
                 progress,
                 reader,
                 ProofStore.none(),
                 Optional.of(second),
-                Backend.Inference.SUGGEST,
+                VerificationBackend.InferenceMode.SUGGEST,
                 Optional.empty()));
     }
 
-    private Verifier(Backend.Setup setup) {
+    private Verifier(VerificationBackend.Setup setup) {
         this.setup = setup;
     }
 
@@ -75,13 +81,13 @@ public final class Verifier {
      * @see Report#inferred()
      */
     public Verifier inferring(boolean infers) {
-        return new Verifier(new Backend.Setup(
+        return new Verifier(new VerificationBackend.Setup(
                 setup.options(),
                 setup.progress(),
                 setup.reader(),
                 setup.store(),
                 setup.second(),
-                infers ? Backend.Inference.PROVE : Backend.Inference.OFF,
+                infers ? VerificationBackend.InferenceMode.PROVE : VerificationBackend.InferenceMode.OFF,
                 setup.lemmas()));
     }
 
@@ -99,13 +105,13 @@ public final class Verifier {
      * @since 0.6.0
      */
     public Verifier withLemmas(Path folder, boolean saves) {
-        return new Verifier(new Backend.Setup(
+        return new Verifier(new VerificationBackend.Setup(
                 setup.options(),
                 setup.progress(),
                 setup.reader(),
                 setup.store(),
                 setup.second(),
-                Backend.Inference.PROVE,
+                VerificationBackend.InferenceMode.PROVE,
                 Optional.of(new LemmaFolder(folder, saves))));
     }
 
@@ -129,7 +135,8 @@ public final class Verifier {
      */
     public Report verify(Protocol<?> protocol, Set<String> claims) {
         for (String claim : claims) {
-            if (!Accounting.isDefinedness(claim) && !Account.of(protocol.spec()).has(claim)) {
+            if (!ClaimAccounting.isDefinedness(claim)
+                    && !ClaimStatusTable.of(protocol.spec()).has(claim)) {
                 throw new IllegalArgumentException(protocol.name() + " has no claim \"" + claim + "\"");
             }
         }
@@ -139,7 +146,7 @@ public final class Verifier {
     /** Makes running verifications end soon, with unknown for what is not decided; callable from any thread. */
     public void cancel() {
         isCancelled = true;
-        running.forEach(Scheduler::cancel);
+        running.forEach(VerificationScheduler::cancel);
     }
 
     /**
@@ -152,8 +159,9 @@ public final class Verifier {
         return scheduled(scheduler -> backend.validate(protocol, reading, setup, scheduler));
     }
 
-    private <R> R scheduled(Function<Scheduler, R> work) {
-        Scheduler scheduler = new Scheduler(setup.options().threads(), setup.progress()::at);
+    private <R> R scheduled(Function<VerificationScheduler, R> work) {
+        VerificationScheduler scheduler =
+                new VerificationScheduler(setup.options().threads(), setup.progress()::at);
         running.add(scheduler);
         try (scheduler) {
             if (isCancelled) {

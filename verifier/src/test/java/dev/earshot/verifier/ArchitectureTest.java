@@ -204,13 +204,13 @@ class ArchitectureTest {
                     "..verifier.explore..",
                     "..verifier.advice");
 
-    /** The assembler takes verdicts only from the gate. {@code Accounting} copies a finished report. */
+    /** The assembler takes verdicts only from the gate. {@code ClaimAccounting} copies a finished report. */
     @ArchTest
     static final ArchRule reports_are_made_only_behind_the_proof_gate = noClasses()
             .that()
             .doNotHaveSimpleName("ReportAssembler")
             .and()
-            .doNotBelongToAnyOf(Report.class, Accounting.class)
+            .doNotBelongToAnyOf(Report.class, ClaimAccounting.class)
             .should()
             .callConstructorWhere(DescribedPredicate.describe(
                     "a report is made", call -> call.getTargetOwner().isEquivalentTo(Report.class)));
@@ -218,7 +218,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_prover_works_on_its_own_model_and_not_on_the_released_views = noClasses()
             .that()
-            .haveNameNotMatching(".*[.](TransitionSystem|RoundSystem|GoodRounds|RoundChain|Obligation|ProofObligation)")
+            .haveNameNotMatching(
+                    ".*[.](TransitionSystem|RoundSystem|GoodRounds|GoodRoundChain|Obligation|ProofObligation)")
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
                     "a view is built or read",

@@ -16,7 +16,7 @@ import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.validation.BranchCases;
+import dev.earshot.verifier.validation.BranchCoverageCases;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +102,8 @@ class BranchCasesTest {
         Validator<Needles> validator = validated(read());
         int open = validator.open().size();
 
-        BranchCases.Reached validation = new BranchCases(prover, read(), validator, EFFORT).run();
+        BranchCoverageCases.BranchCoverage validation =
+                new BranchCoverageCases(prover, read(), validator, EFFORT).run();
 
         assertThat(open).as("seed " + SEED).isGreaterThan(5);
         assertThat(validation.random()).isEqualTo(CASES);
@@ -121,7 +122,7 @@ class BranchCasesTest {
             Validator<Needles> validator = new Validator<>(NEEDLES, mistaken, Set.of(), SEED);
             assertThatCode(() -> validator.runRandom(CASES)).as("seed " + SEED).doesNotThrowAnyException();
 
-            assertThatThrownBy(() -> new BranchCases(prover, mistaken, validator, EFFORT).run())
+            assertThatThrownBy(() -> new BranchCoverageCases(prover, mistaken, validator, EFFORT).run())
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("a case made for a branch")
                     .hasMessageContaining("field " + each[0]);

@@ -24,7 +24,7 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
-import dev.earshot.verifier.validation.Forms;
+import dev.earshot.verifier.validation.SimplificationCheck;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,8 +192,10 @@ class FormsTest {
 
     /** Returns how many formulas differ in form. */
     private static int compare(Prover prover, RoundSystem read, RoundSystem proved, List<String> open) {
-        List<Forms.Equivalence> parts = Forms.of(read, proved);
+        List<SimplificationCheck.Equivalence> parts = SimplificationCheck.of(read, proved);
         parts.forEach(part -> part.gap(prover).ifPresent(open::add));
-        return parts.stream().mapToInt(Forms.Equivalence::formulas).sum();
+        return parts.stream()
+                .mapToInt(SimplificationCheck.Equivalence::formulas)
+                .sum();
     }
 }

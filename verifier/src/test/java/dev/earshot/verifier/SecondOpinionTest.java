@@ -3,8 +3,8 @@ package dev.earshot.verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.SecondSolver.Answer;
-import dev.earshot.verifier.smt.Evidence;
-import dev.earshot.verifier.smt.script.Derivation;
+import dev.earshot.verifier.smt.ProofEvidence;
+import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.script.Script;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,15 +16,16 @@ class SecondOpinionTest {
 
     private static SecondOpinion.Opinion ofParts(SecondSolver solver, String obligation, List<Script> parts)
             throws InterruptedException {
-        return SecondOpinion.of(solver, obligation, new Evidence(parts, List.of()))
+        return SecondOpinion.of(solver, obligation, new ProofEvidence(parts, List.of()))
                 .opinions()
                 .get(0);
     }
 
     /** The opinion on a proof of one part, from a premise and this clause. */
-    private static SecondOpinion with(Derivation clause, Answer... answers) throws InterruptedException {
-        List<Derivation> clauses = List.of(new Derivation.Steps("given", List.of()), clause);
-        return SecondOpinion.of(solver(answers), "agreement", new Evidence(List.of(new Script("one", false)), clauses));
+    private static SecondOpinion with(ClauseDerivation clause, Answer... answers) throws InterruptedException {
+        List<ClauseDerivation> clauses = List.of(new ClauseDerivation.Steps("given", List.of()), clause);
+        return SecondOpinion.of(
+                solver(answers), "agreement", new ProofEvidence(List.of(new Script("one", false)), clauses));
     }
 
     private static SecondSolver solver(Answer... answers) {
@@ -43,7 +44,7 @@ class SecondOpinionTest {
 
     @Test
     void a_proof_is_confirmed_only_if_every_clause_is_derived() throws InterruptedException {
-        Derivation steps = new Derivation.Steps("overlap", List.of("step"));
+        ClauseDerivation steps = new ClauseDerivation.Steps("overlap", List.of("step"));
 
         SecondOpinion all = SecondOpinion.joined(
                 "it",
@@ -52,8 +53,8 @@ class SecondOpinionTest {
                         with(steps, Answer.UNSATISFIABLE, Answer.UNKNOWN),
                         with(steps, Answer.UNKNOWN, Answer.SATISFIABLE),
                         with(steps),
-                        with(new Derivation.Missing("overlap", "too large"), Answer.UNSATISFIABLE),
-                        with(new Derivation.Refused("overlap", "not fresh"))));
+                        with(new ClauseDerivation.Missing("overlap", "too large"), Answer.UNSATISFIABLE),
+                        with(new ClauseDerivation.Refused("overlap", "not fresh"))));
 
         assertThat(all.opinions())
                 .map(it -> it.outcome() + " " + it.contradicted() + " " + it.why())

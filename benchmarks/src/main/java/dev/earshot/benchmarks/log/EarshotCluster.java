@@ -15,13 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Earshot's log with its default settings, through its API. */
-final class EarshotCluster implements Cluster {
+final class EarshotCluster implements BenchmarkCluster {
     static final String LOG = "bench";
 
     private final List<LogHost> hosts = new ArrayList<>();
     private final ReplicatedLog<Machine> leader;
 
-    EarshotCluster(Setup setup, List<Checksum> machines, Path directory) throws IOException, InterruptedException {
+    EarshotCluster(ClusterSetup setup, List<ChecksumStateMachine> machines, Path directory)
+            throws IOException, InterruptedException {
         if (setup.tcp()) {
             Map<String, String> addresses = addresses(setup.freePorts());
             for (String name : addresses.keySet()) {
@@ -40,18 +41,18 @@ final class EarshotCluster implements Cluster {
     /** The members p0, p1, … on these ports. */
     static Map<String, String> addresses(List<Integer> ports) {
         Map<String, String> addresses = new TreeMap<>();
-        ports.forEach(port -> addresses.put("p" + addresses.size(), Setup.LOOPBACK + ":" + port));
+        ports.forEach(port -> addresses.put("p" + addresses.size(), ClusterSetup.LOOPBACK + ":" + port));
         return addresses;
     }
 
-    private static LogHost.Builder builder(Setup setup, Path directory) {
+    private static LogHost.Builder builder(ClusterSetup setup, Path directory) {
         return setup.synced()
                 ? LogHost.builder().directory(directory)
                 : LogHost.builder().inMemory();
     }
 
     /** Opens a log at every member. */
-    List<ReplicatedLog<Machine>> open(String log, List<Checksum> machines) {
+    List<ReplicatedLog<Machine>> open(String log, List<ChecksumStateMachine> machines) {
         return IntStream.range(0, hosts.size())
                 .mapToObj(i -> hosts.get(i).open(log, new Machine(machines.get(i))))
                 .toList();
@@ -62,7 +63,7 @@ final class EarshotCluster implements Cluster {
         return leader.append(command);
     }
 
-    record Machine(Checksum state) implements StateMachine {
+    record Machine(ChecksumStateMachine state) implements StateMachine {
         @Override
         public byte[] apply(byte[] command) {
             return state.apply(command, 0, command.length);
@@ -76,7 +77,7 @@ final class EarshotCluster implements Cluster {
 
         @Override
         public void restore(InputStream in) throws IOException {
-            state.restore(in.readNBytes(Checksum.SNAPSHOT_BYTES));
+            state.restore(in.readNBytes(ChecksumStateMachine.SNAPSHOT_BYTES));
         }
     }
 }

@@ -16,7 +16,7 @@ public final class LogBenchmarks {
     public static void main(String[] args) throws Exception {
         try {
             System.exit(run(args[0], List.of(args).subList(1, args.length)) ? 0 : 1);
-        } catch (Options.Refused e) {
+        } catch (BenchmarkOptions.Refused e) {
             System.err.println("benchmarks/run " + args[0] + ": " + e.getMessage());
             System.exit(3);
         } catch (FileSystemException e) {
@@ -29,30 +29,30 @@ public final class LogBenchmarks {
     private static boolean run(String command, List<String> arguments) throws Exception {
         switch (command) {
             case "log" -> {
-                Options options = new Options(SideBySide.OPTIONS, arguments);
-                Results results = new Results();
-                SideBySide.run(options, results);
+                BenchmarkOptions options = new BenchmarkOptions(SystemComparison.OPTIONS, arguments);
+                BenchmarkResults results = new BenchmarkResults();
+                SystemComparison.run(options, results);
                 publish(command, options, results.markdown());
                 return !results.anyFailed();
             }
             case "log-failover" -> {
-                Options options = new Options(Failover.OPTIONS, arguments);
-                publish(command, options, Failover.run(options).toString());
+                BenchmarkOptions options = new BenchmarkOptions(FailoverBenchmark.OPTIONS, arguments);
+                publish(command, options, FailoverBenchmark.run(options).toString());
             }
             case "log-growth" -> {
-                Options options = new Options(LongLog.OPTIONS, arguments);
-                publish(command, options, LongLog.run(options).toString());
+                BenchmarkOptions options = new BenchmarkOptions(LogGrowthBenchmark.OPTIONS, arguments);
+                publish(command, options, LogGrowthBenchmark.run(options).toString());
             }
             case "log-idle" -> {
-                Options options = new Options(IdleLogs.OPTIONS, arguments);
-                publish(command, options, IdleLogs.run(options).toString());
+                BenchmarkOptions options = new BenchmarkOptions(IdleLogBenchmark.OPTIONS, arguments);
+                publish(command, options, IdleLogBenchmark.run(options).toString());
             }
-            default -> throw new Options.Refused("there is no such measurement");
+            default -> throw new BenchmarkOptions.Refused("there is no such measurement");
         }
         return true;
     }
 
-    private static void publish(String command, Options options, String tables) throws Exception {
+    private static void publish(String command, BenchmarkOptions options, String tables) throws Exception {
         new PrintStream(System.out, true, UTF_8).print(tables);
         Files.writeString(Path.of(options.text("out"), command + ".md"), tables);
     }

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Put and Range of etcd, straight on HTTP/2, so that the client takes little of the members' cores. */
-final class GrpcConnection extends Http2FrameAdapter implements Connection {
+final class GrpcConnection extends Http2FrameAdapter implements KeyValueConnection {
     private static final Http2Headers PUT = headers("Put");
     private static final Http2Headers RANGE = headers("Range");
 

@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /** SET and GET in the protocol of Redis. */
-final class RespConnection extends SimpleChannelInboundHandler<ByteBuf> implements Connection {
+final class RespConnection extends SimpleChannelInboundHandler<ByteBuf> implements KeyValueConnection {
     private final Channel channel;
     private final ArrayDeque<CompletableFuture<String>> waiting = new ArrayDeque<>();
 

@@ -70,8 +70,8 @@ public final class JournalCommand extends Question {
         List<Verdict> verdicts = new ArrayList<>();
         int torn = 0;
         for (Path file : files(console.resolve(place))) {
-            JournalView view =
-                    new JournalView(file, console.resolve(file), new JournalClasses(classes, protocol, values), all);
+            JournalView view = new JournalView(
+                    file, console.resolve(file), new JournalClassFinder(classes, protocol, values), all);
             if (view.lacksBeginning() && !file.endsWith(FILE)) {
                 throw new InputException(
                         "'" + file + "' does not begin as a journal does; name the folder that the"

@@ -30,7 +30,7 @@ final class JournalView {
     private static final int LONGEST_VALUE = 60;
 
     private final Path shown;
-    private final JournalClasses classes;
+    private final JournalClassFinder classes;
     private final boolean all;
     private final JournalReport report;
     private final Optional<AdmissionState> admission;
@@ -38,7 +38,7 @@ final class JournalView {
     private final Map<String, @Nullable Object> data = new LinkedHashMap<>();
 
     /** @param all whether the text has all instances and whole values, as the data does */
-    JournalView(Path shown, Path file, JournalClasses classes, boolean all) {
+    JournalView(Path shown, Path file, JournalClassFinder classes, boolean all) {
         this.shown = shown;
         this.classes = classes;
         this.all = all;

@@ -45,7 +45,7 @@ public final class StatusCommand extends Question {
     @Override
     protected Answer answer(Console console) {
         GroupConfig group = GroupFileOptions.read(console, file);
-        var answers = dev.earshot.runtime.client.Answer.ofAll(group, insecure.allowed);
+        var answers = dev.earshot.runtime.client.MemberStatusReply.ofAll(group, insecure.allowed);
         List<Contact> contacts = answers.stream().map(it -> it.contact()).toList();
         Contact.refuseMisfit(contacts);
         return answer(contacts, answers.stream().map(it -> it.greeting()).toList());
@@ -106,7 +106,7 @@ public final class StatusCommand extends Question {
             rows.add(row);
             members.add(data);
         }
-        List<String> notes = VersionNotes.of(greetings);
+        List<String> notes = VersionSkewNotes.of(greetings);
         notes.forEach(note -> remarks.append("note: " + note + "\n"));
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("members", members);

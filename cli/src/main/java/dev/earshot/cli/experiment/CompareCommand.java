@@ -6,8 +6,8 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.experiments.FormerDefaults;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
@@ -15,9 +15,9 @@ import dev.earshot.experiments.report.Criterion;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.Origin;
-import dev.earshot.experiments.statistics.Contrast;
-import dev.earshot.experiments.statistics.Contrast.Verdict;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.runtime.notation.Nearest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class CompareCommand extends Question {
     /** Adds the keys for which one folder has the default, and the other the default of an earlier release. */
     private boolean addChangedDefaults(Console console, Set<Key> keys) {
         int given = keys.size();
-        for (Map.Entry<Key, String> former : FormerDefaults.ALL) {
+        for (Map.Entry<Key, String> former : LegacyDefaults.ALL) {
             Key key = former.getKey();
             if (isInEither(console, key, former.getValue())
                     && isInEither(console, key, key.byDefault())
@@ -107,7 +107,7 @@ final class CompareCommand extends Question {
                             .stripTrailing());
         }
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);
-        Map<Compared, Contrast> open = comparison.undecided(threshold);
+        Map<Compared, CostRatio> open = comparison.undecided(threshold);
         int undecided = open.size();
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("settings", comparison.settings().size());
@@ -138,12 +138,12 @@ final class CompareCommand extends Question {
         return new Answer(exit, text(comparison, worse, open), data, figures);
     }
 
-    private static Verdict verdict(Compared one, Map<Compared, Set<Criterion>> worse, Map<Compared, Contrast> open) {
+    private static Verdict verdict(Compared one, Map<Compared, Set<Criterion>> worse, Map<Compared, CostRatio> open) {
         return worse.containsKey(one) ? Verdict.WORSE : open.containsKey(one) ? Verdict.CANNOT_TELL : Verdict.AS_GOOD;
     }
 
     /** A ratio with its answer, as data. */
-    static Map<String, Object> data(Contrast ratio, double tolerance) {
+    static Map<String, Object> data(CostRatio ratio, double tolerance) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("low", finite(ratio.low()));
         data.put("estimate", finite(ratio.estimate()));
@@ -155,7 +155,7 @@ final class CompareCommand extends Question {
         return data;
     }
 
-    private String text(Comparison comparison, Map<Compared, Set<Criterion>> worse, Map<Compared, Contrast> open) {
+    private String text(Comparison comparison, Map<Compared, Set<Criterion>> worse, Map<Compared, CostRatio> open) {
         List<Key> varied = comparison.varied();
         StringBuilder text = new StringBuilder("COMPARED "
                 + Words.count(comparison.settings().size(), "setting") + "   " + first + " with " + second + "\n");
@@ -186,7 +186,7 @@ final class CompareCommand extends Question {
                     one.difference().delta(),
                     one.difference().p()));
             text.append(ofAllInstances(one));
-            Map<Criterion, Contrast> ratios = comparison.ratios(one);
+            Map<Criterion, CostRatio> ratios = comparison.ratios(one);
             String shown = ratios.entrySet().stream()
                     .filter(it -> it.getKey() == Criterion.MEAN
                             || !one.isPooled()
@@ -214,7 +214,7 @@ final class CompareCommand extends Question {
     private static String name(Criterion criterion) {
         return criterion
                 .statistic()
-                .map(Statistic::name)
+                .map(LatencyStatistic::name)
                 .orElse(criterion == Criterion.MEDIAN ? "run medians" : "time per decision");
     }
 
@@ -223,7 +223,7 @@ final class CompareCommand extends Question {
         rows.add(List.of("", "mean, ms", "p50", "p90", "p99", "p99.9", "max", "decisions/s"));
         for (ComparedRuns runs : List.of(one.first(), one.second())) {
             List<String> row = new ArrayList<>(List.of(rows.size() == 1 ? "first" : "second"));
-            Statistic.REPORTED.forEach(statistic -> row.add(runs.pool()
+            LatencyStatistic.REPORTED.forEach(statistic -> row.add(runs.pool()
                     .map(pool -> ExperimentAnswer.LATENCY.estimate(pool, statistic))
                     .orElse("-")));
             row.add(runs.pool().map(ExperimentAnswer.LATENCY::max).orElse("-"));
@@ -240,7 +240,7 @@ final class CompareCommand extends Question {
                         .flatMap(one -> Stream.of(one.first(), one.second()))
                         .flatMap(runs -> runs.pool().stream())
                         .toList(),
-                Statistic.REPORTED));
+                LatencyStatistic.REPORTED));
         if (all.stream().anyMatch(one -> one.first().lacksHistograms())) {
             notes.add("the runs of " + first + " " + LatencyText.NO_HISTOGRAMS);
         }

@@ -4,17 +4,17 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.report.RunAccount;
+import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
-import dev.earshot.experiments.run.InstanceRows;
+import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Interval;
-import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.specs.account.Outcome;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.specs.account.OverallOutcome;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,25 +65,28 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                                         + " the same experiment with another --out may show one\n")
                         : "")
                 + text();
-        List<RunAccount> accounts = broken ? List.of() : accounts();
+        List<ObservedRunVerdicts> accounts = broken ? List.of() : accounts();
         String unchecked = Stream.concat(
-                        accounts.stream().map(RunAccount::gaps),
-                        accounts.stream().map(RunAccount::scope))
+                        accounts.stream().map(ObservedRunVerdicts::gaps),
+                        accounts.stream().map(ObservedRunVerdicts::scope))
                 .distinct()
                 .collect(Collectors.joining());
-        Outcome outcome = accounts.stream().map(RunAccount::outcome).reduce(ofInstances(), Outcome::and);
+        OverallOutcome outcome =
+                accounts.stream().map(ObservedRunVerdicts::outcome).reduce(ofInstances(), OverallOutcome::and);
         return new Answer(Exit.ofCode(outcome.exitCode()), text + unchecked, data, figures);
     }
 
-    private Outcome ofInstances() {
+    private OverallOutcome ofInstances() {
         if (summary.sum(Metric.BROKEN) > 0) {
-            return Outcome.REFUTED;
+            return OverallOutcome.REFUTED;
         }
-        return undecidedSettings() > 0 || summary.sum(Metric.DECIDED) == 0 ? Outcome.UNDECIDED : Outcome.HOLDS;
+        return undecidedSettings() > 0 || summary.sum(Metric.DECIDED) == 0
+                ? OverallOutcome.UNDECIDED
+                : OverallOutcome.HOLDS;
     }
 
     /** One for each algorithm, over all its settings. */
-    private List<RunAccount> accounts() {
+    private List<ObservedRunVerdicts> accounts() {
         return summary.settings().stream()
                 .collect(Collectors.groupingBy(
                         it -> it.setting().texts().get(Key.PROTOCOL), LinkedHashMap::new, Collectors.toList()))
@@ -94,7 +97,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
     }
 
     /** Stored runs count monitored rounds, not claims. Some instance of a run had at least the mean number of rounds. */
-    static RunAccount account(List<SettingSummary> settings) {
+    static ObservedRunVerdicts account(List<SettingSummary> settings) {
         Protocol<?> protocol = settings.get(0).setting().protocol();
         int rounds = settings.stream()
                 .flatMap(setting -> setting.runs().stream())
@@ -103,8 +106,8 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 .mapToInt(run -> (int) Math.ceil(run.get(Metric.ROUNDS_SEEN) / run.get(Metric.WATCHED)))
                 .max()
                 .orElse(0);
-        RunAccount account =
-                new RunAccount(protocol, rounds == 0 ? Map.of() : RunAccount.evaluations(protocol, 0, rounds));
+        ObservedRunVerdicts account = new ObservedRunVerdicts(
+                protocol, rounds == 0 ? Map.of() : ObservedRunVerdicts.evaluations(protocol, 0, rounds));
         if (settings.stream().anyMatch(setting -> setting.sum(Metric.GOOD) > 0)) {
             protocol.spec().terminations().stream().findFirst().ifPresent(first -> account.exercised(first.name()));
         }
@@ -160,7 +163,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                         .map(ExperimentAnswer::millis)
                         .orElse(""));
             } else {
-                for (Statistic statistic : Statistic.REPORTED) {
+                for (LatencyStatistic statistic : LatencyStatistic.REPORTED) {
                     row.add(setting.latencies()
                             .map(pool -> statistic.isMean()
                                     ? LATENCY.interval(pool, statistic)
@@ -189,7 +192,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + undecidedNote() + origins() + "  report:  "
                 + folder.resolve("report.html")
                 + "\n"
-                + (summary.experiment().instanceRows() ? "  rows:    " + folder.resolve(InstanceRows.FILE) + "\n" : "");
+                + (summary.experiment().instanceRows() ? "  rows:    " + folder.resolve(InstanceCsv.FILE) + "\n" : "");
     }
 
     /** A line for each algorithm, with the hash and the origin of its classes. */

@@ -15,22 +15,22 @@ import dev.earshot.cli.options.Version;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
-import dev.earshot.cli.shard.Attempt;
 import dev.earshot.cli.shard.MergeCommand;
-import dev.earshot.cli.shard.Provenance;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
+import dev.earshot.cli.shard.ShardProvenance;
+import dev.earshot.cli.shard.ShardSet;
+import dev.earshot.cli.shard.ShardWriter;
 import dev.earshot.cli.shard.Shardable;
-import dev.earshot.cli.shard.Shards;
 import dev.earshot.experiments.Experiment;
-import dev.earshot.experiments.FormerDefaults;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.report.ExperimentReport;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
-import dev.earshot.experiments.run.InstanceRows;
+import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.Run;
@@ -114,12 +114,12 @@ public final class ExperimentCommand extends Question implements Shardable {
     @Override
     protected Answer answer(Console console) throws Exception {
         Optional<Shard> shard = sharding.shard(spec);
-        Optional<Shards> shards = sharding.merged();
-        List<SettingLine> entries =
-                shards.map(ExperimentShards::entries).orElseGet(() -> ExperimentInput.entries(console, file, settings));
+        Optional<ShardSet> shards = sharding.merged();
+        List<SettingLine> entries = shards.map(ExperimentShards::entries)
+                .orElseGet(() -> ExperimentLoader.entries(console, file, settings));
         Experiment experiment = shards.isPresent()
-                ? ExperimentInput.stored(console, classPath, entries)
-                : ExperimentInput.read(console, classPath, entries);
+                ? ExperimentLoader.stored(console, classPath, entries)
+                : ExperimentLoader.read(console, classPath, entries);
         SettingOptions.noteFilesRead(console, experiment);
 
         Path relative = folder != null
@@ -127,8 +127,8 @@ public final class ExperimentCommand extends Question implements Shardable {
                 : Path.of("target", "earshot", experiment.name().replaceAll("[^\\w-]+", "-"));
         if (shard.isPresent()) {
             // shards name these keys, since a merge takes their absence for the former defaults
-            List<SettingLine> named = FormerDefaults.under(
-                    FormerDefaults.ALL.stream()
+            List<SettingLine> named = LegacyDefaults.under(
+                    LegacyDefaults.ALL.stream()
                             .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
                             .toList(),
                     entries);
@@ -137,7 +137,7 @@ public final class ExperimentCommand extends Question implements Shardable {
         } else if (shards.isPresent()) {
             return merged(console, experiment, entries, shards.get(), relative);
         }
-        List<Map.Entry<Key, String>> kept = FormerDefaults.ALL.stream()
+        List<Map.Entry<Key, String>> kept = LegacyDefaults.ALL.stream()
                 .filter(it -> entries.stream()
                         .noneMatch(entry -> entry.key().equals(it.getKey().word())))
                 .filter(it -> Origin.has(console.resolve(relative), it.getKey(), it.getValue()))
@@ -153,7 +153,7 @@ public final class ExperimentCommand extends Question implements Shardable {
                 console,
                 kept.isEmpty()
                         ? experiment
-                        : ExperimentInput.read(console, classPath, FormerDefaults.under(kept, entries)),
+                        : ExperimentLoader.read(console, classPath, LegacyDefaults.under(kept, entries)),
                 relative);
     }
 
@@ -174,7 +174,7 @@ public final class ExperimentCommand extends Question implements Shardable {
 
     private Answer shard(Console console, ExperimentShards records, List<SettingLine> entries, Shard shard, Path out)
             throws InterruptedException {
-        try (Attempt attempt = new Attempt(console, records.study(spec, entries), shard, out)) {
+        try (ShardWriter attempt = new ShardWriter(console, records.study(spec, entries), shard, out)) {
             List<Run> runs =
                     swept(console, console.resolve(out), progress -> records.run(attempt, localThreads(), progress));
             return attempt.answer(runs.size(), (int) runs.stream()
@@ -184,12 +184,12 @@ public final class ExperimentCommand extends Question implements Shardable {
     }
 
     private Answer merged(
-            Console console, Experiment experiment, List<SettingLine> entries, Shards shards, Path relative)
+            Console console, Experiment experiment, List<SettingLine> entries, ShardSet shards, Path relative)
             throws InterruptedException {
         ExperimentShards records = ExperimentShards.merging(experiment, shards);
-        Provenance provenance = shards.compare(console, records.study(spec, entries), records::isCode);
+        ShardProvenance provenance = shards.compare(console, records.study(spec, entries), records::isCode);
         Map<String, String> environment = environment(console, experiment, records.machine());
-        if (provenance != Provenance.THIS_EARSHOT) {
+        if (provenance != ShardProvenance.THIS_EARSHOT) {
             environment.put(
                     "merged by", environment.put("earshot", shards.study().earshot()));
             records.origins(shards).forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
@@ -229,12 +229,12 @@ public final class ExperimentCommand extends Question implements Shardable {
     private static void writeRows(Console console, Experiment experiment, List<Run> runs, Path out) {
         int missing;
         try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
-            missing = InstanceRows.write(
-                    experiment, runs, out, (done, all, earlier) -> bar.at(done, all, "runs in " + InstanceRows.FILE));
+            missing = InstanceCsv.write(
+                    experiment, runs, out, (done, all, earlier) -> bar.at(done, all, "runs in " + InstanceCsv.FILE));
         }
         if (missing > 0) {
             console.err()
-                    .println("note: " + InstanceRows.FILE + " lacks " + Words.count(missing, "real-time run")
+                    .println("note: " + InstanceCsv.FILE + " lacks " + Words.count(missing, "real-time run")
                             + " from before rows were asked for");
         }
     }

@@ -1,10 +1,10 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.cli.shard.Attempt;
-import dev.earshot.cli.shard.Fields;
-import dev.earshot.cli.shard.Provenance;
-import dev.earshot.cli.shard.Shards;
-import dev.earshot.cli.shard.Study;
+import dev.earshot.cli.shard.ShardProvenance;
+import dev.earshot.cli.shard.ShardRecord;
+import dev.earshot.cli.shard.ShardSet;
+import dev.earshot.cli.shard.ShardWriter;
+import dev.earshot.cli.shard.StudyIdentity;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.latency.DelayFile;
@@ -75,7 +75,7 @@ final class ExperimentShards {
     }
 
     /** For merging these. */
-    static ExperimentShards merging(Experiment experiment, Shards shards) {
+    static ExperimentShards merging(Experiment experiment, ShardSet shards) {
         Map<String, String> machine = new LinkedHashMap<>(Origin.machine());
         shards.study().under(MACHINE).forEach((name, values) -> machine.put(name, String.join(" ", values)));
         List<String> stored = shards.study().facts().getOrDefault(METRICS, List.of());
@@ -84,7 +84,7 @@ final class ExperimentShards {
     }
 
     /** The keys that the shards were given, so that the merge needs no experiment file. */
-    static List<SettingLine> entries(Shards shards) {
+    static List<SettingLine> entries(ShardSet shards) {
         String where = "in the shards";
         return shards.study().under(KEY).entrySet().stream()
                 .map(key -> new SettingLine(
@@ -102,8 +102,9 @@ final class ExperimentShards {
     }
 
     /** The study of the experiment, which was read from these entries. */
-    Study study(CommandSpec command, List<SettingLine> entries) {
-        Study study = Study.of(command, ShardedExperiment.code()).with(METRICS, columns);
+    StudyIdentity study(CommandSpec command, List<SettingLine> entries) {
+        StudyIdentity study =
+                StudyIdentity.of(command, ShardedExperiment.code()).with(METRICS, columns);
         for (SettingLine entry : entries) {
             study = study.with(
                     KEY + entry.key(),
@@ -121,7 +122,7 @@ final class ExperimentShards {
     }
 
     /** Makes what is missing of a shard, and finishes its file; all its runs. */
-    List<Run> run(Attempt attempt, int threads, ExperimentRunner.Progress progress) throws InterruptedException {
+    List<Run> run(ShardWriter attempt, int threads, ExperimentRunner.Progress progress) throws InterruptedException {
         int shard = attempt.shard().index();
         List<Run> earlier = new ArrayList<>();
         attempt.resume(record -> read(record, shard, earlier));
@@ -136,14 +137,15 @@ final class ExperimentShards {
     }
 
     /** The hashes that the experiment's code and files had when the shards were made. */
-    Map<String, String> origins(Shards shards) {
+    Map<String, String> origins(ShardSet shards) {
         Map<String, String> origins = new LinkedHashMap<>(experiment.origins());
         origins.replaceAll((name, here) -> shards.study().content(name));
         return origins;
     }
 
     /** Writes the runs of all shards to the folder; these runs. */
-    List<Run> merge(Shards shards, Provenance provenance, Path folder, int threads, ExperimentRunner.Progress progress)
+    List<Run> merge(
+            ShardSet shards, ShardProvenance provenance, Path folder, int threads, ExperimentRunner.Progress progress)
             throws InterruptedException {
         List<Run> stored = new ArrayList<>();
         for (int index = 0; index < shards.count(); index++) {
@@ -161,7 +163,7 @@ final class ExperimentShards {
     }
 
     /** The runs that are repeated as a check. */
-    private List<Run> checked(List<Run> runs, Provenance provenance) {
+    private List<Run> checked(List<Run> runs, ShardProvenance provenance) {
         Predicate<Run> simulated =
                 run -> !experiment.settings().get(run.setting()).parameters().real();
         return switch (provenance) {
@@ -178,10 +180,10 @@ final class ExperimentShards {
         };
     }
 
-    private void write(Run run, Attempt attempt) {
+    private void write(Run run, ShardWriter attempt) {
         List<String> all = run.measured().rows();
         for (int from = 0; from < all.size(); from += ROWS_PER_RECORD) {
-            attempt.add(new Fields.Builder()
+            attempt.add(new ShardRecord.Builder()
                     .text(ROWS)
                     .number(from)
                     .texts(all.subList(from, Math.min(all.size(), from + ROWS_PER_RECORD)))
@@ -190,7 +192,7 @@ final class ExperimentShards {
         attempt.add(record(run));
     }
 
-    private void read(Fields record, int shard, List<Run> runs) {
+    private void read(ShardRecord record, int shard, List<Run> runs) {
         if (record.kind().equals(ROWS)) {
             if (record.count() == 0) {
                 // an attempt may have died between some rows and their run
@@ -212,7 +214,7 @@ final class ExperimentShards {
                 .map(broken ->
                         ItfWriter.write(experiment.settings().get(run.setting()).protocol(), broken.trace()))
                 .filter(text -> text.length() <= MAX_TRACE);
-        Fields.Builder record = new Fields.Builder()
+        ShardRecord.Builder record = new ShardRecord.Builder()
                 .text(RUN)
                 .number(run.setting())
                 .number(run.repetition())
@@ -223,7 +225,7 @@ final class ExperimentShards {
         return record.optional(trace).build();
     }
 
-    private Run run(Fields record, int shard) {
+    private Run run(ShardRecord record, int shard) {
         int setting = record.count();
         int repetition = record.count();
         if (!record.kind().equals(RUN)
@@ -242,7 +244,7 @@ final class ExperimentShards {
         return new Run(setting, repetition, seed, measured, broken, down);
     }
 
-    private Measurements measurements(Fields record) {
+    private Measurements measurements(ShardRecord record) {
         try {
             return Measurements.parse(
                     columns, columns.stream().map(column -> record.text()).toList());

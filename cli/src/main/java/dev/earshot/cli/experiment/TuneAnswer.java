@@ -3,20 +3,20 @@ package dev.earshot.cli.experiment;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.report.RunAccount;
+import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.report.Fastest;
+import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.Metric;
-import dev.earshot.experiments.statistics.Contrast;
-import dev.earshot.experiments.statistics.Contrast.Verdict;
-import dev.earshot.experiments.statistics.Pool;
-import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.experiments.tune.Range;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.tune.Tuner;
-import dev.earshot.specs.account.Outcome;
+import dev.earshot.experiments.tune.TuningRange;
+import dev.earshot.specs.account.OverallOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,15 +31,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TuneAnswer {
     private final Key key;
-    private final Range range;
-    private final Statistic goal;
+    private final TuningRange range;
+    private final LatencyStatistic goal;
     private final double within;
     private final StringBuilder text = new StringBuilder();
     private final List<Tuner.Result> results = new ArrayList<>();
     private final List<Map<String, Object>> searches = new ArrayList<>();
-    private Outcome outcome = Outcome.HOLDS;
+    private OverallOutcome outcome = OverallOutcome.HOLDS;
 
-    TuneAnswer(Key key, Range range, Statistic goal, double within) {
+    TuneAnswer(Key key, TuningRange range, LatencyStatistic goal, double within) {
         this.key = key;
         this.range = range;
         this.goal = goal;
@@ -60,12 +60,13 @@ final class TuneAnswer {
         text.append('\n').append(table(result));
         verdict(result).forEach(line -> text.append("  ").append(line).append('\n'));
         if (summary.broken().isPresent()) {
-            outcome = Outcome.REFUTED;
+            outcome = OverallOutcome.REFUTED;
             return;
         }
-        RunAccount account = ExperimentAnswer.account(summary.settings());
+        ObservedRunVerdicts account = ExperimentAnswer.account(summary.settings());
         text.append(account.gaps()).append(account.scope());
-        outcome = outcome.and(account.outcome()).and(result.confirmed() ? Outcome.HOLDS : Outcome.UNDECIDED);
+        outcome = outcome.and(account.outcome())
+                .and(result.confirmed() ? OverallOutcome.HOLDS : OverallOutcome.UNDECIDED);
     }
 
     private List<Double> judged(Tuner.Result result, Verdict verdict) {
@@ -88,7 +89,7 @@ final class TuneAnswer {
         return words.toString();
     }
 
-    private static Pool ofWinner(Tuner.Result result) {
+    private static PooledLatencies ofWinner(Tuner.Result result) {
         return Objects.requireNonNull(result.points().get(result.winner().orElseThrow()))
                 .latencies()
                 .orElseThrow();
@@ -106,7 +107,7 @@ final class TuneAnswer {
                         it.latencies()
                                 .map(pool -> ExperimentAnswer.LATENCY.interval(pool, goal))
                                 .orElse(""),
-                        ratio(result, point).map(Contrast::text).orElse(""),
+                        ratio(result, point).map(CostRatio::text).orElse(""),
                         result.confirmed() && result.winner().equals(Optional.of(point))
                                 ? "winner"
                                 : ratio(result, point)
@@ -115,7 +116,7 @@ final class TuneAnswer {
         return ExperimentAnswer.table(rows);
     }
 
-    private static Optional<Contrast> ratio(Tuner.Result result, double point) {
+    private static Optional<CostRatio> ratio(Tuner.Result result, double point) {
         return Optional.ofNullable(result.ratios().get(point));
     }
 
@@ -137,7 +138,7 @@ final class TuneAnswer {
                                             .setting()
                                             .texts()
                                             .get(key))
-                            .orElse("no value decided " + Fastest.DECIDED_PERCENT
+                            .orElse("no value decided " + ComparisonWithBest.DECIDED_PERCENT
                                     + " % of its instances and has a finite " + goal.name()
                                     + "; try another range, or raise limit"));
             return lines;
@@ -145,7 +146,7 @@ final class TuneAnswer {
         double winner = result.winner().get();
         String percent = ExperimentAnswer.number(100 * within) + " %";
         if (!result.confirmed()) {
-            Contrast ratio = ratio(result, winner).orElseThrow();
+            CostRatio ratio = ratio(result, winner).orElseThrow();
             int rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
             String why = ratio.verdict(within) != Verdict.AS_GOOD
                     ? "another value may be faster by more than " + percent
@@ -199,7 +200,7 @@ final class TuneAnswer {
         return data;
     }
 
-    private Map<String, Object> data(SettingSummary setting, Optional<Contrast> ratio) {
+    private Map<String, Object> data(SettingSummary setting, Optional<CostRatio> ratio) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("value", setting.setting().texts().getOrDefault(key, ""));
         data.put("runs", setting.runs().size());

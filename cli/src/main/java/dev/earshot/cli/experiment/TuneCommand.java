@@ -8,14 +8,14 @@ import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
-import dev.earshot.experiments.Design;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
-import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.experiments.tune.Range;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.tune.Tuner;
+import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.runtime.core.RefusedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,13 +96,13 @@ final class TuneCommand extends Question {
     ClassPathOption classPath = new ClassPathOption();
 
     /** The key that is searched. */
-    record Searched(Key key, Range range) {}
+    record Searched(Key key, TuningRange range) {}
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        Statistic statistic = statistic();
-        List<SettingLine> entries = ExperimentInput.entries(console, file, settings);
-        Experiment whole = ExperimentInput.read(console, classPath, entries);
+        LatencyStatistic statistic = statistic();
+        List<SettingLine> entries = ExperimentLoader.entries(console, file, settings);
+        Experiment whole = ExperimentLoader.read(console, classPath, entries);
         SettingOptions.noteFilesRead(console, whole);
         Searched searched = over == null ? ofFile(whole) : ofOption(over);
         int budget = budget(whole);
@@ -150,11 +150,11 @@ final class TuneCommand extends Question {
             List<SettingLine> lines = new ArrayList<>(entries);
             lines.removeIf(line -> List.of("until", "x", "rows").contains(line.key()));
             fixed.forEach((other, value) -> lines.add(SettingLine.of("", other.word(), List.of(value))));
-            lines.add(SettingLine.of("", Key.RANDOM_NUMBERS.word(), List.of(Design.SHARED)));
+            lines.add(SettingLine.of("", Key.RANDOM_NUMBERS.word(), List.of(RunDesign.SHARED)));
             lines.add(SettingLine.of("--over", key.word(), values));
             lines.add(SettingLine.of("--runs", "repetitions", List.of("" + repetitions)));
             lines.add(SettingLine.of("", "seed", List.of("" + seed)));
-            return ExperimentInput.read(console, classPath, lines);
+            return ExperimentLoader.read(console, classPath, lines);
         };
     }
 
@@ -175,9 +175,9 @@ final class TuneCommand extends Question {
         return runs;
     }
 
-    private Statistic statistic() {
+    private LatencyStatistic statistic() {
         try {
-            return Statistic.of(goal);
+            return LatencyStatistic.of(goal);
         } catch (IllegalArgumentException e) {
             throw new InputException("--goal " + e.getMessage(), e);
         }
@@ -187,7 +187,7 @@ final class TuneCommand extends Question {
         List<String> values = experiment.axes().getOrDefault(experiment.x(), List.of());
         return new Searched(
                 experiment.x(),
-                Range.spanning(values)
+                TuningRange.spanning(values)
                         .orElseThrow(() -> new InputException(experiment.x().word() + " is " + values
                                 + ", which spans no range; name one, as in --over timeout=10ms..1s")));
     }
@@ -198,7 +198,8 @@ final class TuneCommand extends Question {
             throw new InputException("--over " + text + " is not KEY=RANGE, as in --over timeout=10ms..1s");
         }
         try {
-            return new Searched(new CompareCommand.AnyKey().convert(parts[0].strip()), Range.of(parts[1].strip()));
+            return new Searched(
+                    new CompareCommand.AnyKey().convert(parts[0].strip()), TuningRange.of(parts[1].strip()));
         } catch (IllegalArgumentException | picocli.CommandLine.TypeConversionException e) {
             throw new InputException("--over " + text + ": " + e.getMessage(), e);
         }

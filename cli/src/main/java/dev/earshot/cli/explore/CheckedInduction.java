@@ -2,9 +2,9 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Status;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Violation;
@@ -27,9 +27,9 @@ record CheckedInduction(Protocol<?> protocol, ExplorationOptions options, Induct
 
     /** A broken step shows no run: the state that it starts in may be unreachable. */
     @Override
-    public void record(Account account) {
-        Status status = induction instanceof Induction.Kept ? Status.HOLDS : Status.UNDECIDED;
-        account.entries(Status.NOT_CHECKED).forEach(entry -> account.record(entry.name(), status));
+    public void record(ClaimStatusTable account) {
+        ClaimStatus status = induction instanceof Induction.Kept ? ClaimStatus.HOLDS : ClaimStatus.UNDECIDED;
+        account.entries(ClaimStatus.NOT_CHECKED).forEach(entry -> account.record(entry.name(), status));
         account.besides(status);
     }
 
@@ -61,22 +61,22 @@ record CheckedInduction(Protocol<?> protocol, ExplorationOptions options, Induct
                 summary().states(),
                 summary().steps()));
         lines.add("values tried: " + String.join(", ", summary().domains()));
-        Wording.uncheckedEnforcement(protocol.spec()).ifPresent(note -> lines.add("note: " + note));
+        ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(note -> lines.add("note: " + note));
         return lines;
     }
 
     private void kept(List<String> lines) {
-        List<Account.Entry> held = account().entries(Status.HOLDS);
+        List<ClaimStatusTable.Entry> held = account().entries(ClaimStatus.HOLDS);
         lines.add(
                 held.isEmpty()
                         ? "no code throws; no claim was checked"
                         : "kept: every initial state satisfies the invariants, every round keeps them, and "
                                 + (options.claims().isEmpty() ? "the" : "the selected")
                                 + " properties and step claims follow");
-        for (Account.Entry entry : held) {
+        for (ClaimStatusTable.Entry entry : held) {
             if (!entry.kind().isSafety()) {
                 lines.add("true of the runs: " + entry.name());
-            } else if (!Wording.rounds(protocol.spec(), entry.name()).isEmpty()) {
+            } else if (!ClaimMessages.rounds(protocol.spec(), entry.name()).isEmpty()) {
                 lines.add("checked: " + limited(entry.name()));
             }
         }

@@ -8,7 +8,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.Outcome;
+import dev.earshot.specs.account.OverallOutcome;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.ValuesNeeded;
@@ -106,7 +106,7 @@ final class Explorations {
         StringBuilder text = new StringBuilder();
         List<Object> data = new ArrayList<>();
         Map<String, Long> figures = new LinkedHashMap<>();
-        Outcome outcome = found.size() < protocols.size() ? Outcome.UNDECIDED : Outcome.HOLDS;
+        OverallOutcome outcome = found.size() < protocols.size() ? OverallOutcome.UNDECIDED : OverallOutcome.HOLDS;
         for (ExploredProtocol one : found) {
             text.append(question.verbose() ? one.text() : one.brief());
             one.nothingClaimed().ifPresent(line -> text.append(line).append('\n'));

@@ -3,9 +3,9 @@ package dev.earshot.cli.explore;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Outcome;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.account.OverallOutcome;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -23,11 +23,11 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
     ExplorationOptions options();
 
     /** Records what was found of each claim. */
-    void record(Account account);
+    void record(ClaimStatusTable account);
 
     /** What became of the claims of the author. */
-    default Account account() {
-        Account account = Account.of(protocol().spec());
+    default ClaimStatusTable account() {
+        ClaimStatusTable account = ClaimStatusTable.of(protocol().spec());
         account.select(options().claims());
         if (options().claims().contains(Violation.DEFINEDNESS)) {
             account.allowNoClaims();
@@ -43,14 +43,14 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
 
     /** The line that says that there was no claim to check, if so. */
     default Optional<String> nothingClaimed() {
-        return account().outcome() == Outcome.NOTHING_CLAIMED
-                ? Optional.of(Wording.nothingClaimed(protocol()))
+        return account().outcome() == OverallOutcome.NOTHING_CLAIMED
+                ? Optional.of(ClaimMessages.nothingClaimed(protocol()))
                 : Optional.empty();
     }
 
     /** The name of a claim, with the rounds that it is limited to. */
     default String limited(String claim) {
-        String rounds = Wording.rounds(protocol().spec(), claim);
+        String rounds = ClaimMessages.rounds(protocol().spec(), claim);
         return rounds.isEmpty() ? claim : claim + ", only " + rounds;
     }
 

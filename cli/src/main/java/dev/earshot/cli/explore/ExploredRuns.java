@@ -6,9 +6,9 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Status;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.diagnosis.ReportNotes;
@@ -19,7 +19,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Counts;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.report.Page;
 import dev.earshot.verifier.report.TestSuite;
 import java.math.BigInteger;
@@ -62,12 +62,12 @@ record ExploredRuns(
     }
 
     @Override
-    public void record(Account account) {
+    public void record(ClaimStatusTable account) {
         for (ClaimResult result : summary().claims()) {
-            Status status = switch (result.outcome()) {
-                case HOLDS, REACHED -> Status.HOLDS;
-                case REFUTED -> Status.REFUTED;
-                case NOT_REFUTED, NOT_REACHED, UNDECIDED -> Status.UNDECIDED;
+            ClaimStatus status = switch (result.outcome()) {
+                case HOLDS, REACHED -> ClaimStatus.HOLDS;
+                case REFUTED -> ClaimStatus.REFUTED;
+                case NOT_REFUTED, NOT_REACHED, UNDECIDED -> ClaimStatus.UNDECIDED;
             };
             if (account.has(result.claim())) {
                 account.record(result.claim(), status);
@@ -79,7 +79,7 @@ record ExploredRuns(
                     .forEach(phases -> account.record(phases.name(), status));
         }
         if (needs.stream().anyMatch(need -> need.answer() == AssumptionNeed.Answer.UNDECIDED)) {
-            account.besides(Status.UNDECIDED);
+            account.besides(ClaimStatus.UNDECIDED);
         }
     }
 
@@ -120,7 +120,7 @@ record ExploredRuns(
     private ReportNotes notes() {
         List<String> notes = new ArrayList<>();
         valuesNeeded.note(options.values()).ifPresent(notes::add);
-        Wording.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
+        ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
         return ReportNotes.of(summary().notes()).and(notes);
     }
 
@@ -134,7 +134,7 @@ record ExploredRuns(
                         .text()
                         .replaceFirst(", executed", " (shortest), executed")
                 + smaller
-                + Launcher.showing(each.run().replay());
+                + LauncherScript.showing(each.run().replay());
     }
 
     private String headline() {
@@ -276,7 +276,7 @@ record ExploredRuns(
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("name", result.claim());
         data.put("at", result.where() == null ? null : ProtocolException.place(result.where()));
-        data.put("limitedTo", Wording.rounds(protocol.spec(), result.claim()));
+        data.put("limitedTo", ClaimMessages.rounds(protocol.spec(), result.claim()));
         data.put("outcome", word(result));
         data.put("rounds", result.rounds().isPresent() ? result.rounds().getAsInt() : null);
         return data;

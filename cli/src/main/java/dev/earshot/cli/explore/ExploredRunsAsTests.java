@@ -2,7 +2,7 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Words;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.report.TestSuite;
@@ -41,7 +41,7 @@ record ExploredRunsAsTests(
     private Case test(ClaimResult result) {
         String type = result.outcome().name().toLowerCase(Locale.ROOT);
         String at = result.where() == null ? "" : " (" + ProtocolException.place(result.where()) + ")";
-        String rounds = Wording.rounds(found.protocol().spec(), result.claim());
+        String rounds = ClaimMessages.rounds(found.protocol().spec(), result.claim());
         String strength = found.summary().strength() + (rounds.isEmpty() ? "" : ", only " + rounds);
         return switch (result.outcome()) {
             case HOLDS, REACHED ->

@@ -4,8 +4,8 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
@@ -41,10 +41,10 @@ record FairRuns(
 
     /** What was found of one termination, and the command that replays a run that goes round. */
     record Cycle(String termination, FairCycle found, Optional<String> replay) {
-        private Status status() {
+        private ClaimStatus status() {
             return found instanceof FairCycle.Found
-                    ? Status.REFUTED
-                    : found instanceof FairCycle.None ? Status.HOLDS : Status.UNDECIDED;
+                    ? ClaimStatus.REFUTED
+                    : found instanceof FairCycle.None ? ClaimStatus.HOLDS : ClaimStatus.UNDECIDED;
         }
 
         private String word() {
@@ -70,9 +70,9 @@ record FairRuns(
     }
 
     @Override
-    public void record(Account account) {
+    public void record(ClaimStatusTable account) {
         cycles.forEach(cycle -> account.record(cycle.termination(), cycle.status()));
-        claims.ifPresentOrElse(runs -> runs.record(account), () -> account.besides(Status.NOT_CHECKED));
+        claims.ifPresentOrElse(runs -> runs.record(account), () -> account.besides(ClaimStatus.NOT_CHECKED));
     }
 
     private Optional<ExploredRuns> failedClaims() {
@@ -84,7 +84,8 @@ record FairRuns(
         return claims.isPresent()
                 ? List.of()
                 : Stream.concat(
-                                account().entries(Status.NOT_CHECKED).stream().map(Account.Entry::name),
+                                account().entries(ClaimStatus.NOT_CHECKED).stream()
+                                        .map(ClaimStatusTable.Entry::name),
                                 Stream.of(Violation.DEFINEDNESS).filter(options.claims()::contains))
                         .toList();
     }
@@ -127,16 +128,16 @@ record FairRuns(
         return text.toString();
     }
 
-    private long count(Status status) {
+    private long count(ClaimStatus status) {
         return cycles.stream().filter(cycle -> cycle.status() == status).count();
     }
 
     @Override
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
-        figures.put("ends", count(Status.HOLDS));
-        figures.put("for_ever", count(Status.REFUTED));
-        figures.put("undecided", count(Status.UNDECIDED));
+        figures.put("ends", count(ClaimStatus.HOLDS));
+        figures.put("for_ever", count(ClaimStatus.REFUTED));
+        figures.put("undecided", count(ClaimStatus.UNDECIDED));
         return figures;
     }
 

@@ -10,14 +10,14 @@ import picocli.CommandLine.Mixin;
         name = "log",
         description = "Run a key-value store on the replicated log, manage its members, or compare protocols.",
         subcommands = {
-            LocalCommand.class,
+            LocalClusterCommand.class,
             ServeCommand.class,
             LogStatusCommand.class,
             MembersCommand.class,
             BackupCommand.class,
             NewGroupCommand.Restore.class,
             NewGroupCommand.Recover.class,
-            CheckCommand.class,
+            LogCheckCommand.class,
             LogExperimentCommand.class
         })
 public final class LogCommand {

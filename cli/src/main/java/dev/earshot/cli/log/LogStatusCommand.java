@@ -4,10 +4,10 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.log.Internals;
 import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogClient;
 import dev.earshot.log.LogException;
+import dev.earshot.log.LogInternals;
 import dev.earshot.log.LogStatus;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import java.util.ArrayList;
@@ -26,14 +26,14 @@ import picocli.CommandLine.Command;
             "Show the leader and commit index of a log, and each member's applied index and lag.",
             "The exit code is 2 unless there is a leader that reaches all members, and no disk is slow."
         })
-final class LogStatusCommand extends GroupQuestion {
+final class LogStatusCommand extends LogClientCommand {
     private static final List<String> COLUMNS = List.of("member", "address", "role", "state", "applied", "lag");
 
     @Override
     Answer ask(Console console, GroupConfig group, LogClient client) {
         LogStatus status = client.status().join();
         boolean well = status.leader().isPresent() && status.members().stream().allMatch(LogStatus.Member::reachable);
-        List<String> troubles = new ArrayList<>(Internals.slowDisks(client, status));
+        List<String> troubles = new ArrayList<>(LogInternals.slowDisks(client, status));
         if (!well) {
             diagnosis(client).filter(why -> !troubles.contains(why)).ifPresent(troubles::add);
         }

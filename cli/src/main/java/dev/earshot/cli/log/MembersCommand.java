@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Show the members of a log, or change them through the log.",
             "To add one, put it at the end of the group file and start it first."
         })
-final class MembersCommand extends GroupQuestion {
+final class MembersCommand extends LogClientCommand {
     private static final List<String> CHANGES = List.of("add", "learner", "remove", "lead");
 
     @Parameters(

@@ -39,7 +39,7 @@ abstract class NewGroupCommand extends Question {
         });
         LogHost.Builder builder = LogHost.builder();
         group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group, name)));
-        return CheckCommand.describe(write(console, LogAdmin.of(builder, group)));
+        return LogCheckCommand.describe(write(console, LogAdmin.of(builder, group)));
     }
 
     /** Empty also if this machine lacks the client's certificate. */

@@ -4,18 +4,18 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
-import dev.earshot.cli.log.admission.Admission;
+import dev.earshot.cli.log.admission.LogProtocolAdmission;
 import dev.earshot.cli.log.kv.KeyValueStore;
-import dev.earshot.cli.log.resp.Access;
+import dev.earshot.cli.log.resp.KeyValueService;
+import dev.earshot.cli.log.resp.RespAccessPolicy;
 import dev.earshot.cli.log.resp.RespServer;
-import dev.earshot.cli.log.resp.Service;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.log.Internals;
 import dev.earshot.log.LogException;
 import dev.earshot.log.LogHost;
+import dev.earshot.log.LogInternals;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
 import dev.earshot.log.slot.SlotProtocol;
@@ -85,7 +85,7 @@ final class ServeCommand implements Command {
     Path partOf;
 
     @Mixin
-    Admission admission = new Admission();
+    LogProtocolAdmission admission = new LogProtocolAdmission();
 
     @Mixin
     Help help = new Help();
@@ -93,27 +93,28 @@ final class ServeCommand implements Command {
     @Override
     public Exit run(Console console) throws InterruptedException {
         GroupConfig group = file.read(console);
-        Access access = access(console, options.port(group.indexOf(member)));
+        RespAccessPolicy access = access(console, options.port(group.indexOf(member)));
         Read reads = options.reads();
         LogHost.Builder builder = builder(console, group);
         if (group.code().protocol().isPresent()) {
             Optional<SlotProtocol> admitted = admission.admit(
                     console,
                     file.protocol(console, group, group.code().protocol().get()),
-                    Internals.hasStore(group, member));
+                    LogInternals.hasStore(group, member));
             if (admitted.isEmpty()) {
                 return Exit.REFUTED;
             }
             console.err()
                     .println(member + " has the fast paths: " + admitted.get().paths());
-            Internals.decideBy(builder, admitted.get());
+            LogInternals.decideBy(builder, admitted.get());
         }
         try (LogHost host = builder.join(group, member)) {
             KeyValueStore store = new KeyValueStore();
             ReplicatedLog<KeyValueStore> log = host.open(KeyValueStore.LOG, store);
             // a snapshot in progress can keep a second version of every key, and the collector needs room
             long maxBytes = Runtime.getRuntime().maxMemory() / 4;
-            Service service = Service.of(log, store, reads, group.journal().isPresent(), maxBytes);
+            KeyValueService service =
+                    KeyValueService.of(log, store, reads, group.journal().isPresent(), maxBytes);
             try (RespServer server = new RespServer(service, access)) {
                 console.out().println(member + " serves on " + server.address());
                 if (partOf != null) {
@@ -150,15 +151,15 @@ final class ServeCommand implements Command {
         return file.insecure.allowed ? builder.insecure() : builder;
     }
 
-    private Access access(Console console, int port) {
+    private RespAccessPolicy access(Console console, int port) {
         if ((certificate == null) != (key == null)) {
             throw new InputException("TLS needs both --tls-certificate and --tls-key");
         }
-        return new Access(
+        return new RespAccessPolicy(
                 new InetSocketAddress(bind, port),
                 certificate == null || key == null
                         ? null
-                        : Access.tls(console.resolve(certificate), console.resolve(key)),
+                        : RespAccessPolicy.tls(console.resolve(certificate), console.resolve(key)),
                 password(console));
     }
 

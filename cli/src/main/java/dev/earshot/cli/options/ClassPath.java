@@ -4,9 +4,9 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
-import dev.earshot.specs.loading.CompiledProtocols;
-import dev.earshot.specs.loading.CompiledProtocols.Found;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.loading.ProtocolScanner.Found;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.File;
 import java.io.UncheckedIOException;
@@ -76,21 +76,21 @@ public final class ClassPath {
      * @throws InputException if a place cannot be read
      */
     List<Found> named(String simpleName) {
-        return found(name -> CompiledProtocols.hasSimpleName(name, simpleName));
+        return found(name -> ProtocolScanner.hasSimpleName(name, simpleName));
     }
 
     /** The names of the classes on the path that can be run, with or without claims. */
     public List<String> protocols() {
         return found(name -> true).stream()
-                .filter(it -> it.kind() == CompiledProtocols.Kind.PROTOCOL
-                        || it.kind() == CompiledProtocols.Kind.WITHOUT_CLAIMS)
+                .filter(it ->
+                        it.kind() == ProtocolScanner.Kind.PROTOCOL || it.kind() == ProtocolScanner.Kind.WITHOUT_CLAIMS)
                 .map(Found::name)
                 .toList();
     }
 
     private List<Found> found(Predicate<String> wanted) {
         try {
-            return CompiledProtocols.in(List.copyOf(places.keySet()), loader, wanted);
+            return ProtocolScanner.in(List.copyOf(places.keySet()), loader, wanted);
         } catch (UncheckedIOException e) {
             throw new InputException("--classpath: " + e.getMessage() + "; give folders of class files and jars", e);
         }
@@ -114,7 +114,7 @@ public final class ClassPath {
                     e);
         } catch (LinkageError e) {
             throw new InputException(
-                    StaleClasses.explain("class " + name, e)
+                    LinkageErrorAdvice.explain("class " + name, e)
                             .orElse("class " + name + " cannot be loaded: " + e
                                     + "; name it as it is compiled, for Java "
                                     + Runtime.version().feature()

@@ -2,7 +2,7 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
 import java.io.File;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class ClassPathOption {
 
     String command(List<String> arguments, List<String> path) {
         List<String> words = new ArrayList<>();
-        words.add(launcher != null ? launcher : Launcher.command().orElse("./earshot"));
+        words.add(launcher != null ? launcher : LauncherScript.command().orElse("./earshot"));
         words.addAll(arguments);
         words.addAll(path);
         return ShellWords.line(words);
@@ -66,6 +66,6 @@ public final class ClassPathOption {
 
     /** The path as it was given, else that of the project whose script started the command. */
     Optional<String> effective() {
-        return Optional.ofNullable(text).or(Launcher::classPath);
+        return Optional.ofNullable(text).or(LauncherScript::classPath);
     }
 }

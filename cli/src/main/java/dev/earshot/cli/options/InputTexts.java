@@ -4,7 +4,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Words;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +34,7 @@ public final class InputTexts {
     private static List<Object> composite(String inputs, Protocol<?> protocol, int n) {
         List<Object> values;
         try {
-            values = ValueText.parseAll(inputs, Scope.of(protocol.type()).input(), n);
+            values = ValueText.parseAll(inputs, TypeResolver.of(protocol.type()).input(), n);
         } catch (IllegalArgumentException e) {
             String example = protocol.inputs().isKnown()
                     ? "; one input looks like "

@@ -7,12 +7,12 @@ import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.LooseSpecifications;
+import dev.earshot.specs.loading.UnreferencedSpecFinder;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.order.HashOrder;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.bytecode.order.HashOrderCheck;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -69,7 +69,7 @@ public final class Protocols {
     }
 
     private static String earshot() {
-        return ShellWords.quoted(Launcher.command().orElse("earshot"));
+        return ShellWords.quoted(LauncherScript.command().orElse("earshot"));
     }
 
     private static Optional<Class<?>> bySimpleName(String name, ClassPath path) {
@@ -120,7 +120,7 @@ public final class Protocols {
      */
     public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters) {
         Protocol<?> protocol = linked(type, () -> Protocol.of(type, parameters));
-        LooseSpecifications.refuse(type, protocol.spec());
+        UnreferencedSpecFinder.refuse(type, protocol.spec());
         return protocol;
     }
 
@@ -142,7 +142,7 @@ public final class Protocols {
     /** Names on standard error the inherited claims that a user's algorithm overrides. */
     public static void noteOverridden(Protocol<?> protocol, Console console) {
         if (!ClassOrigin.isOfCatalogue(protocol.type())) {
-            Wording.replaced(protocol).forEach(note -> console.err().println("note: " + note));
+            ClaimMessages.replaced(protocol).forEach(note -> console.err().println("note: " + note));
         }
     }
 
@@ -151,7 +151,7 @@ public final class Protocols {
         // a revision may say that the code has side effects
         RoundProcess.Revision revision = protocol.type().getAnnotation(RoundProcess.Revision.class);
         if (!ClassOrigin.isOfCatalogue(protocol.type()) && (revision == null || revision.compareBehaviour())) {
-            HashOrder.warning(protocol).ifPresent(warning -> console.err().println("warning: " + warning));
+            HashOrderCheck.warning(protocol).ifPresent(warning -> console.err().println("warning: " + warning));
         }
     }
 

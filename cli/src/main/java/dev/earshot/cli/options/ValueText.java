@@ -4,13 +4,13 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
-import dev.earshot.specs.values.Container;
-import dev.earshot.specs.values.Parts;
-import dev.earshot.specs.values.ValueNames;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.values.StableValueText;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,44 +36,45 @@ public final class ValueText {
 
     private final String text;
     private final int n;
-    private final Comparators comparators;
+    private final ComparatorRegistry comparators;
     private int at;
     private int depth;
 
-    private ValueText(String text, int n, Comparators comparators) {
+    private ValueText(String text, int n, ComparatorRegistry comparators) {
         this.comparators = comparators;
         this.text = text;
         this.n = n;
     }
 
     /** The value of a field of this type. */
-    public static String of(@Nullable Object value, Class<?> declared, Comparators comparators) {
-        return value == null && isOption(Kind.of(declared)) ? NO_OPTIONAL : of(value, comparators);
+    public static String of(@Nullable Object value, Class<?> declared, ComparatorRegistry comparators) {
+        return value == null && isOption(ValueKind.of(declared)) ? NO_OPTIONAL : of(value, comparators);
     }
 
-    private static boolean isOption(Kind kind) {
-        return kind == Kind.OPTIONAL || kind == Kind.OPTIONAL_NUMBER;
+    private static boolean isOption(ValueKind kind) {
+        return kind == ValueKind.OPTIONAL || kind == ValueKind.OPTIONAL_NUMBER;
     }
 
     /** The text of a value. */
     public static String of(@Nullable Object value) {
-        return of(value, Comparators.STANDARD);
+        return of(value, ComparatorRegistry.STANDARD);
     }
 
     /** The text of a value whose sorted collections may have these comparators. */
-    public static String of(@Nullable Object value, Comparators comparators) {
+    public static String of(@Nullable Object value, ComparatorRegistry comparators) {
         if (value == null) {
             return "-";
         }
-        if (Parts.isComposite(value)) {
-            boolean named = Container.isOne(value) && !Container.of(value).isUsual();
-            return (named ? Container.of(value).name(comparators) : "")
-                    + ValueNames.byParts(value, ", ", part -> of(part, comparators));
+        if (CompositeValues.isComposite(value)) {
+            boolean named =
+                    CollectionTraits.isOne(value) && !CollectionTraits.of(value).isUsual();
+            return (named ? CollectionTraits.of(value).name(comparators) : "")
+                    + StableValueText.byParts(value, ", ", part -> of(part, comparators));
         }
-        return switch (Kind.of(value.getClass())) {
+        return switch (ValueKind.of(value.getClass())) {
             case ENUM -> ((Enum<?>) value).name();
             case STRING, CHAR -> '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-            default -> Textual.of(value.getClass()).isPresent() ? "\"" + value + "\"" : value.toString();
+            default -> StringLikeType.of(value.getClass()).isPresent() ? "\"" + value + "\"" : value.toString();
         };
     }
 
@@ -83,7 +84,7 @@ public final class ValueText {
      * @throws IllegalArgumentException if it is no such text
      */
     static List<@Nullable Object> parseAll(String text, ValueType type, int n) {
-        ValueText reader = new ValueText(text, n, Comparators.STANDARD);
+        ValueText reader = new ValueText(text, n, ComparatorRegistry.STANDARD);
         List<@Nullable Object> values = new ArrayList<>();
         do {
             values.add(reader.value(type));
@@ -98,7 +99,8 @@ public final class ValueText {
      * @param what names the value in an error, as in {@code the input of p0}
      * @throws InputException if the text denotes none
      */
-    public static @Nullable Object parse(String text, ValueType type, int n, Comparators comparators, String what) {
+    public static @Nullable Object parse(
+            String text, ValueType type, int n, ComparatorRegistry comparators, String what) {
         ValueText reader = new ValueText(text, n, comparators);
         try {
             Object value = reader.value(type);
@@ -119,7 +121,7 @@ public final class ValueText {
     private @Nullable Object byKind(ValueType type) {
         int before = at;
         if (!type.raw().isPrimitive() && word().equals("-")) {
-            return isOption(type.kind()) ? Parts.make(type, new Object[0]) : null;
+            return isOption(type.kind()) ? CompositeValues.make(type, new Object[0]) : null;
         }
         at = before;
         if (isOption(type.kind()) && word().equals(NO_OPTIONAL)) {
@@ -136,21 +138,21 @@ public final class ValueText {
             case CHAR -> character();
             case PID -> pid();
             case PID_SET -> PidSet.of(items('{', '}', this::pid).toArray(Pid[]::new));
-            case OPTIONAL, OPTIONAL_NUMBER -> Parts.make(type, new Object[] {present(type.content())});
+            case OPTIONAL, OPTIONAL_NUMBER -> CompositeValues.make(type, new Object[] {present(type.content())});
             case LIST, SET, MAP, COLLECTION, ARRAY -> container(type);
             case PID_MAP -> map(type);
             case ENUM, RECORD, OBJECT -> named(List.of(type));
             case SEALED -> named(type.alternatives());
             case VOID -> oneOf(List.of("-"));
             case OTHER -> {
-                var textual = Textual.of(type.raw());
+                var textual = StringLikeType.of(type.raw());
                 if (textual.isPresent()) {
                     yield textual.get().parse(string());
                 }
                 if (!type.raw().isAssignableFrom(Integer.class)) {
                     throw new IllegalArgumentException("values of " + type + " cannot be read from text");
                 }
-                yield integer(Kind.INT);
+                yield integer(ValueKind.INT);
             }
         };
     }
@@ -162,7 +164,7 @@ public final class ValueText {
             return string();
         }
         boolean isFlag = text.startsWith("true", at) || text.startsWith("false", at);
-        return isFlag ? Boolean.valueOf(oneOf(List.of("false", "true"))) : integer(Kind.INT);
+        return isFlag ? Boolean.valueOf(oneOf(List.of("false", "true"))) : integer(ValueKind.INT);
     }
 
     private Object present(ValueType type) {
@@ -171,7 +173,7 @@ public final class ValueText {
         return Objects.requireNonNull(value);
     }
 
-    private Object integer(Kind kind) {
+    private Object integer(ValueKind kind) {
         String word = word();
         require(word.matches("-?[0-9]+"), "an integer");
         try {
@@ -213,23 +215,24 @@ public final class ValueText {
     }
 
     private Object container(ValueType type) {
-        String form = type.kind() == Kind.ARRAY ? "" : word();
-        boolean isSet = type.kind() == Kind.SET || (type.kind() == Kind.COLLECTION && text.startsWith("{", at));
-        String brackets = isSet || type.kind() == Kind.MAP ? "{}" : "[]";
+        String form = type.kind() == ValueKind.ARRAY ? "" : word();
+        boolean isSet =
+                type.kind() == ValueKind.SET || (type.kind() == ValueKind.COLLECTION && text.startsWith("{", at));
+        String brackets = isSet || type.kind() == ValueKind.MAP ? "{}" : "[]";
         require(skip(brackets.charAt(0)), brackets.substring(0, 1));
         List<@Nullable Object> parts = new ArrayList<>();
         while (!skip(brackets.charAt(1))) {
             require(parts.isEmpty() || skip(','), "a comma or " + brackets.charAt(1));
             parts.add(value(type.content()));
-            if (type.kind() == Kind.MAP) {
+            if (type.kind() == ValueKind.MAP) {
                 require(skip('='), "=");
                 parts.add(value(type.arguments().get(1)));
             }
         }
-        if (type.kind() == Kind.ARRAY) {
-            return Parts.make(type, parts.toArray());
+        if (type.kind() == ValueKind.ARRAY) {
+            return CompositeValues.make(type, parts.toArray());
         }
-        return (form.isEmpty() ? Container.defaultOf(type, isSet) : Container.named(form, comparators))
+        return (form.isEmpty() ? CollectionTraits.defaultOf(type, isSet) : CollectionTraits.named(form, comparators))
                 .makeExactly(type, parts.toArray());
     }
 
@@ -244,11 +247,11 @@ public final class ValueText {
         List<String> names = new ArrayList<>();
         List<Supplier<Object>> readers = new ArrayList<>();
         for (ValueType type : types) {
-            if (type.kind() == Kind.RECORD || type.kind() == Kind.OBJECT) {
+            if (type.kind() == ValueKind.RECORD || type.kind() == ValueKind.OBJECT) {
                 names.add(type.raw().getSimpleName());
                 readers.add(() -> record(type));
             }
-            for (Enum<?> constant : type.kind() == Kind.ENUM ? type.constants() : List.<Enum<?>>of()) {
+            for (Enum<?> constant : type.kind() == ValueKind.ENUM ? type.constants() : List.<Enum<?>>of()) {
                 names.add(constant.name());
                 readers.add(() -> constant);
             }
@@ -269,7 +272,7 @@ public final class ValueText {
             parts[i] = value(component.type());
         }
         require(skip(']'), "]");
-        return Parts.make(type, parts);
+        return CompositeValues.make(type, parts);
     }
 
     private <T> List<T> items(char open, char close, Supplier<T> item) {

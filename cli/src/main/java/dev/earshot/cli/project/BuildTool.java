@@ -55,14 +55,14 @@ enum BuildTool {
     /** The statement of this Earshot's version. */
     String versionLine() {
         return switch (this) {
-            case MAVEN -> "<earshot.version>" + Templates.version() + "</earshot.version>";
-            case GRADLE -> "earshotVersion=" + Templates.version();
+            case MAVEN -> "<earshot.version>" + ProjectTemplates.version() + "</earshot.version>";
+            case GRADLE -> "earshotVersion=" + ProjectTemplates.version();
         };
     }
 
     /** The part of a build file that declares the project's repository. */
     String repositories() {
-        return Templates.text(templates + "repositories" + suffix);
+        return ProjectTemplates.text(templates + "repositories" + suffix);
     }
 
     /** The part of a build file that declares the dependencies of an algorithm and its test. */
@@ -76,33 +76,33 @@ enum BuildTool {
                     """;
             case GRADLE -> "implementation(\"dev.earshot:earshot-protocols\")";
         };
-        return Templates.filled(
+        return ProjectTemplates.filled(
                 templates + "dependencies" + suffix,
                 Map.of(
                         "catalogue",
                         withCatalogue ? catalogue : "",
                         "library",
-                        Templates.text(withAkka ? "akka/dependencies.xml" : "maven/specs.xml")));
+                        ProjectTemplates.text(withAkka ? "akka/dependencies.xml" : "maven/specs.xml")));
     }
 
     /** The build files of a new project, its workflow and what git ignores. */
-    Map<String, String> project(String artifact, Starter starter, boolean withAkka) {
+    Map<String, String> project(String artifact, StarterAlgorithm starter, boolean withAkka) {
         Map<String, String> values = Map.of(
                 "package", starter.names().packageName(),
                 "artifact", artifact,
-                "version", Templates.version(),
+                "version", ProjectTemplates.version(),
                 "repositories", repositories(),
                 "dependencies", dependencies(starter.usesCatalogue(), withAkka),
                 "compiler", String.join(this == MAVEN ? " " : "\", \"", LauncherFiles.compilerOptions()),
-                "steps", Templates.text(templates + "steps.yml"));
+                "steps", ProjectTemplates.text(templates + "steps.yml"));
         Map<String, String> files = new LinkedHashMap<>();
-        files.put(".gitignore", Templates.text(templates + "gitignore"));
-        files.put(".github/workflows/verify.yml", Templates.filled("verify.yml", values));
+        files.put(".gitignore", ProjectTemplates.text(templates + "gitignore"));
+        files.put(".github/workflows/verify.yml", ProjectTemplates.filled("verify.yml", values));
         switch (this) {
-            case MAVEN -> files.put("pom.xml", Templates.filled("maven/pom.xml", values));
+            case MAVEN -> files.put("pom.xml", ProjectTemplates.filled("maven/pom.xml", values));
             case GRADLE -> {
-                files.put("settings.gradle.kts", Templates.filled("gradle/settings.gradle.kts", values));
-                files.put("build.gradle.kts", Templates.filled("gradle/build.gradle.kts", values));
+                files.put("settings.gradle.kts", ProjectTemplates.filled("gradle/settings.gradle.kts", values));
+                files.put("build.gradle.kts", ProjectTemplates.filled("gradle/build.gradle.kts", values));
                 files.put(versionFile, versionLine() + "\n");
             }
         }
@@ -111,7 +111,8 @@ enum BuildTool {
 
     /** The files of the small build that resolves the script's class path. */
     Map<String, String> launcherBuild() {
-        String build = Templates.filled(templates + "launcher" + suffix, Map.of("version", Templates.version()));
+        String build =
+                ProjectTemplates.filled(templates + "launcher" + suffix, Map.of("version", ProjectTemplates.version()));
         return switch (this) {
             case MAVEN -> Map.of("pom.xml", build);
             case GRADLE ->
@@ -121,7 +122,7 @@ enum BuildTool {
 
     /** The part of the project's script that calls this tool. */
     String buildScript() {
-        return Templates.filled(
+        return ProjectTemplates.filled(
                 "build.sh",
                 switch (this) {
                     case MAVEN ->

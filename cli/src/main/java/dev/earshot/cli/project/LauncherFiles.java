@@ -27,14 +27,14 @@ final class LauncherFiles {
     /** The text of each file, by its path in {@code .earshot}. */
     static Map<String, String> of(BuildTool tool) {
         Map<String, String> files = new LinkedHashMap<>();
-        SHARED.forEach(name -> files.put("launcher/" + name, Templates.text(FOLDER + name)));
+        SHARED.forEach(name -> files.put("launcher/" + name, ProjectTemplates.text(FOLDER + name)));
         files.put("launcher/build.sh", tool.buildScript());
         return files;
     }
 
     /** The options of the JIT compiler with which the launchers prove. */
     static List<String> compilerOptions() {
-        return Templates.text(FOLDER + QUICK_COMPILER)
+        return ProjectTemplates.text(FOLDER + QUICK_COMPILER)
                 .lines()
                 .filter(line -> line.startsWith("-"))
                 .toList();

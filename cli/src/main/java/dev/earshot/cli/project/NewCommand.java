@@ -9,7 +9,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -92,14 +92,14 @@ public final class NewCommand implements Command {
             throw new InputException("the application of --akka is built with Maven; leave out --gradle");
         }
         project.requireEmpty();
-        Artifacts artifacts = Artifacts.find(console);
-        Starter starter = starter(artifacts);
+        BundledArtifacts artifacts = BundledArtifacts.find(console);
+        StarterAlgorithm starter = starter(artifacts);
         BuildTool tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
         if (akka) {
-            AkkaApplication.check(starter);
+            AkkaProjectFiles.check(starter);
         }
         project.create(tool, starter, akka, artifacts);
-        JavaNames names = starter.names();
+        AlgorithmClassName names = starter.names();
         List<String> next = Stream.of(
                         enter(project, console), tool.command, "./earshot " + starter.check(), akka ? "./cluster" : "")
                 .filter(command -> !command.isEmpty())
@@ -110,7 +110,7 @@ public final class NewCommand implements Command {
                 + starter.unproved()
                         .map(reason -> "             samples the claims; the original has no proof: " + reason + "\n")
                         .orElse("")
-                + "  Earshot    " + folder.resolve(".earshot") + ", version " + Templates.version()
+                + "  Earshot    " + folder.resolve(".earshot") + ", version " + ProjectTemplates.version()
                 + "; commit it too\n"
                 + "  next:      " + String.join("\n             ", next) + "\n";
     }
@@ -125,18 +125,18 @@ public final class NewCommand implements Command {
         return "cd " + ShellWords.quoted((plain ? folder : project.root()).toString());
     }
 
-    private Starter starter(Artifacts artifacts) {
+    private StarterAlgorithm starter(BundledArtifacts artifacts) {
         if (from == null && !akka) {
-            return Starter.ofTutorial(
-                    new JavaNames(packageName, Objects.requireNonNullElse(className, Starter.TUTORIAL)));
+            return StarterAlgorithm.ofTutorial(new AlgorithmClassName(
+                    packageName, Objects.requireNonNullElse(className, StarterAlgorithm.TUTORIAL)));
         }
-        Entry entry = Catalog.find(Objects.requireNonNullElse(from, AkkaApplication.ALGORITHM))
+        Entry entry = Catalog.find(Objects.requireNonNullElse(from, AkkaProjectFiles.ALGORITHM))
                 .orElseThrow(() -> new InputException("--from is '" + from + "', which is not in the catalogue"
                         + Nearest.question(from, Catalog.names()) + "; see "
-                        + ShellWords.quoted(Launcher.command().orElse("earshot")) + " list"));
-        return Starter.of(
+                        + ShellWords.quoted(LauncherScript.command().orElse("earshot")) + " list"));
+        return StarterAlgorithm.of(
                 entry,
-                new JavaNames(packageName, Objects.requireNonNullElse(className, "My" + entry.name())),
+                new AlgorithmClassName(packageName, Objects.requireNonNullElse(className, "My" + entry.name())),
                 artifacts);
     }
 
@@ -153,8 +153,8 @@ public final class NewCommand implements Command {
                     + "build file of Gradle; name the root folder of a project, or leave out --add or --upgrade to make"
                     + " a new one");
         }
-        ProjectFolder.Upgrade done = project.upgrade(tool, Artifacts.find(console));
-        StringBuilder text = new StringBuilder("PUT Earshot " + Templates.version() + " into " + folder
+        ProjectFolder.Upgrade done = project.upgrade(tool, BundledArtifacts.find(console));
+        StringBuilder text = new StringBuilder("PUT Earshot " + ProjectTemplates.version() + " into " + folder
                 + done.former().map(version -> ", which had " + version).orElse("") + "\n"
                 + "  written    .earshot, earshot; commit them\n");
         if (!done.edited().isEmpty()) {
@@ -173,6 +173,6 @@ public final class NewCommand implements Command {
     }
 
     private static String advice(String place, String lines) {
-        return "\nAdd to " + place + ":\n\n" + Templates.indented(lines, 2);
+        return "\nAdd to " + place + ":\n\n" + ProjectTemplates.indented(lines, 2);
     }
 }

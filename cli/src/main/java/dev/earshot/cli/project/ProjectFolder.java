@@ -41,15 +41,16 @@ record ProjectFolder(Path root, Path shown) {
     record Upgrade(Optional<String> former, List<String> edited, boolean hasRepository) {}
 
     /** Makes a project in a folder that {@link #requireEmpty} accepts. */
-    void create(BuildTool tool, Starter starter, boolean withAkka, Artifacts artifacts) throws IOException {
-        Transaction files = new Transaction(root);
+    void create(BuildTool tool, StarterAlgorithm starter, boolean withAkka, BundledArtifacts artifacts)
+            throws IOException {
+        FileTransaction files = new FileTransaction(root);
         String artifact = artifact(starter);
         Map<String, String> texts = tool.project(artifact, starter, withAkka);
         texts.putAll(starter.sources());
         texts.put("README.md", readme(tool, artifact, starter));
         if (withAkka) {
-            AkkaApplication.addTo(texts, starter.names());
-            files.writeScript("cluster", AkkaApplication.script(starter.names()));
+            AkkaProjectFiles.addTo(texts, starter.names());
+            files.writeScript("cluster", AkkaProjectFiles.script(starter.names()));
         }
         texts.forEach(files::write);
         vendor(files, tool, artifacts);
@@ -85,7 +86,7 @@ record ProjectFolder(Path root, Path shown) {
      *
      * @throws InputException if a file that is not Earshot's is in the way
      */
-    Upgrade upgrade(BuildTool tool, Artifacts artifacts) throws IOException {
+    Upgrade upgrade(BuildTool tool, BundledArtifacts artifacts) throws IOException {
         if (Files.exists(root.resolve(SCRIPT), LinkOption.NOFOLLOW_LINKS)
                 && !text(SCRIPT).contains(SCRIPT_MARK)) {
             throw new InputException(shown.resolve(SCRIPT) + " is in the way of the script of that name; move it away,"
@@ -96,12 +97,12 @@ record ProjectFolder(Path root, Path shown) {
             throw new InputException(shown.resolve(HOME)
                     + " is in the way: it has no repository of Earshot, and would be replaced; move it away");
         }
-        Transaction files = new Transaction(root);
+        FileTransaction files = new FileTransaction(root);
         List<String> edited = vendor(files, tool, artifacts);
         Matcher stated = tool.version.matcher(text(tool.versionFile));
         Optional<String> former = stated.find() ? Optional.of(stated.group(1)) : Optional.empty();
         String updated = stated.replaceAll(each -> Matcher.quoteReplacement(
-                each.group().substring(0, each.start(1) - each.start()) + Templates.version()));
+                each.group().substring(0, each.start(1) - each.start()) + ProjectTemplates.version()));
         if (!updated.equals(text(tool.versionFile))) {
             files.write(tool.versionFile, updated.getBytes(StandardCharsets.ISO_8859_1));
             edited.add(tool.versionFile);
@@ -115,14 +116,14 @@ record ProjectFolder(Path root, Path shown) {
     }
 
     /** Adds the repository and the script, and returns the other files that get a line for them. */
-    private List<String> vendor(Transaction files, BuildTool tool, Artifacts artifacts) throws IOException {
+    private List<String> vendor(FileTransaction files, BuildTool tool, BundledArtifacts artifacts) throws IOException {
         files.replace(HOME);
         artifacts.files().forEach((file, content) -> files.write(REPOSITORY + "/" + file, content));
         tool.launcherBuild().forEach((file, text) -> files.write(HOME + "/" + file, text));
-        files.write(HOME + "/.gitignore", Templates.text("earshot.gitignore"));
-        files.write(HOME + "/.gitattributes", Templates.text("earshot.gitattributes"));
+        files.write(HOME + "/.gitignore", ProjectTemplates.text("earshot.gitignore"));
+        files.write(HOME + "/.gitattributes", ProjectTemplates.text("earshot.gitattributes"));
         LauncherFiles.of(tool).forEach((file, text) -> files.write(HOME + "/" + file, text));
-        files.writeScript(SCRIPT, Templates.text("earshot.sh"));
+        files.writeScript(SCRIPT, ProjectTemplates.text("earshot.sh"));
         List<String> edited = new ArrayList<>();
         append(files, ".gitattributes", "/" + SCRIPT + " ", "text eol=lf", edited);
         if (tool == BuildTool.MAVEN) {
@@ -133,7 +134,7 @@ record ProjectFolder(Path root, Path shown) {
     }
 
     /** Appends a line of a key and a value to a file that does not have the key. */
-    private void append(Transaction files, String file, String key, String value, List<String> edited)
+    private void append(FileTransaction files, String file, String key, String value, List<String> edited)
             throws IOException {
         if (Files.isDirectory(root.resolve(file))) {
             throw new InputException(shown.resolve(file) + " is a folder, where a file is to get a line; move it away");
@@ -160,7 +161,7 @@ record ProjectFolder(Path root, Path shown) {
     }
 
     /** The folder's name as far as Maven and Gradle allow it, else the algorithm's. */
-    private String artifact(Starter starter) {
+    private String artifact(StarterAlgorithm starter) {
         String name = String.valueOf(root.getFileName())
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9._-]", "-")
@@ -168,12 +169,12 @@ record ProjectFolder(Path root, Path shown) {
         return name.isEmpty() ? starter.names().className().toLowerCase(Locale.ROOT) : name;
     }
 
-    private static String readme(BuildTool tool, String artifact, Starter starter) {
+    private static String readme(BuildTool tool, String artifact, StarterAlgorithm starter) {
         String strength = starter.unproved()
                 .map(reason -> "The build checks them on random runs, which proves nothing. The original has no proof: "
                         + reason + ".")
                 .orElse("The build proves them for every number of processes.");
-        return Templates.filled(
+        return ProjectTemplates.filled(
                 "README.md",
                 Map.of(
                         "artifact",

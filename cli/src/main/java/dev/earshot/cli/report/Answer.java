@@ -1,7 +1,7 @@
 package dev.earshot.cli.report;
 
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,17 +27,19 @@ public record Answer(Exit exit, String text, Map<String, Object> data, Map<Strin
      *
      * @param lines what a person should know of the account
      */
-    public Answer accounted(Account account, String lines) {
+    public Answer accounted(ClaimStatusTable account, String lines) {
         account.besides(
                 switch (exit) {
-                    case HOLDS -> Status.HOLDS;
-                    case REFUTED -> Status.REFUTED;
-                    case UNDECIDED -> Status.UNDECIDED;
-                    case BAD_INPUT -> Status.REFUSED;
+                    case HOLDS -> ClaimStatus.HOLDS;
+                    case REFUTED -> ClaimStatus.REFUTED;
+                    case UNDECIDED -> ClaimStatus.UNDECIDED;
+                    case BAD_INPUT -> ClaimStatus.REFUSED;
                     case INTERNAL_ERROR -> throw new AssertionError("an internal error is no answer");
                 });
         Map<String, Object> all = new LinkedHashMap<>(data);
-        all.put("account", account.entries().stream().map(Account.Entry::data).toList());
+        all.put(
+                "account",
+                account.entries().stream().map(ClaimStatusTable.Entry::data).toList());
         if (account.claimsNothing()) {
             all.put("nothingClaimed", lines.strip());
         }

@@ -1,6 +1,6 @@
 package dev.earshot.cli.report;
 
-import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.ClaimStatusTable;
 
 /** How a command ends. The ordinal is the exit code. */
 public enum Exit {
@@ -21,7 +21,7 @@ public enum Exit {
     }
 
     /** How a command ends that has kept this account of the claims. */
-    public static Exit of(Account account) {
+    public static Exit of(ClaimStatusTable account) {
         return ofCode(account.outcome().exitCode());
     }
 

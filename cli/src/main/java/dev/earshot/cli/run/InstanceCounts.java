@@ -1,7 +1,7 @@
 package dev.earshot.cli.run;
 
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.stall.Diagnosis;
+import dev.earshot.experiments.stall.StallDiagnosis;
 import dev.earshot.runtime.akka.ClaimBrokenException;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.NobodyLeftException;
@@ -75,7 +75,7 @@ final class InstanceCounts {
     synchronized List<String> whyUndecided(Setting setting) {
         return unfinished == null || isOver() || stuck
                 ? List.of()
-                : Diagnosis.of(
+                : StallDiagnosis.of(
                         setting.protocol(),
                         setting,
                         unfinished,

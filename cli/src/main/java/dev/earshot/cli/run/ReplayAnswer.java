@@ -6,12 +6,12 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.report.RunAccount;
+import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.diagram.Window;
+import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -39,7 +39,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         Path file,
         ReplayCommand.Place place,
         Trace trace,
-        Window window,
+        StepRange window,
         Optional<String> onAkka,
         Optional<String> fromRecord,
         Optional<String> migration,
@@ -70,14 +70,15 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
         Answer answer = new Answer(exit, text(table(trace, window)), data(trace.table()), summary(refuted));
         if (refuted) {
-            return RunAccount.refuted(protocol, trace.violation().orElseThrow().claim(), answer);
+            return ObservedRunVerdicts.refuted(
+                    protocol, trace.violation().orElseThrow().claim(), answer);
         }
         if (trace.violation().isPresent() || onAkka.isPresent()) {
-            Account undecided = Account.of(protocol.spec());
+            ClaimStatusTable undecided = ClaimStatusTable.of(protocol.spec());
             undecided.allowNoClaims();
             return answer.accounted(undecided, "");
         }
-        return new RunAccount(protocol, held()).unrefuted(answer);
+        return new ObservedRunVerdicts(protocol, held()).unrefuted(answer);
     }
 
     /** A refutation counts on another engine only if that engine did the same as lock-step. */
@@ -130,7 +131,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     /** At how many starts of a round each claim was asked; none of them was false. */
     private Map<String, Long> held() {
         int first = trace.schedule().start().map(Moment::round).orElse(0);
-        return RunAccount.evaluations(protocol, first, rounds());
+        return ObservedRunVerdicts.evaluations(protocol, first, rounds());
     }
 
     private String unrefuted(String table) {
@@ -168,7 +169,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         return summary;
     }
 
-    private static String table(Trace trace, Window window) {
+    private static String table(Trace trace, StepRange window) {
         RunView run = RunView.of(trace);
         return window.firstStep() == 0
                         && window.lastStep() >= run.last()

@@ -12,7 +12,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.runtime.akka.Replay;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.diagram.Window;
+import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
@@ -69,10 +69,10 @@ public final class ReplayCommand extends Question {
     boolean byHand;
 
     @Mixin
-    ReplayEdits edits;
+    ReplayEditOptions edits;
 
     @Mixin
-    ReplayOutputs outputs;
+    ReplayOutputOptions outputs;
 
     @Mixin
     ClassPathOption classPath;
@@ -110,7 +110,7 @@ public final class ReplayCommand extends Question {
                 ? Optional.empty()
                 : recording.firstDifference(
                         edited ? executed(protocol, recording.schedule(), recording.violation()) : trace);
-        Window window = outputs.window(trace.schedule());
+        StepRange window = outputs.window(trace.schedule());
         outputs.write(console, protocol, trace, window);
         Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, trace) : Optional.empty();
         Optional<ReplayAnswer.Edit> edit =

@@ -6,7 +6,7 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.report.RunAccount;
+import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
@@ -21,7 +21,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -99,8 +99,8 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
     }
 
     /** The account of monitored runs, with the terminations that the first one exercised. */
-    static RunAccount account(Protocol<?> protocol, Looked looked, Optional<RunRecord> first) {
-        RunAccount account = new RunAccount(protocol, looked.held());
+    static ObservedRunVerdicts account(Protocol<?> protocol, Looked looked, Optional<RunRecord> first) {
+        ObservedRunVerdicts account = new ObservedRunVerdicts(protocol, looked.held());
         first.filter(record -> !protocol.spec().terminations().isEmpty()).stream()
                 .flatMap(record -> RunFacts.of(protocol, record).goodPhases().stream())
                 .filter(phases -> phases.good().isPresent())
@@ -110,12 +110,12 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
 
     /** A claim was false in a run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
-        return RunAccount.refuted(
+        return ObservedRunVerdicts.refuted(
                 protocol,
                 refutation.trace().violation().orElseThrow().claim(),
                 new Answer(
                         Exit.REFUTED,
-                        refutation.text() + refutation.late() + Launcher.showing(replay),
+                        refutation.text() + refutation.late() + LauncherScript.showing(replay),
                         data(facts(), Optional.of(refutation.data(file))),
                         summary(1)));
     }
@@ -146,7 +146,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         String text =
                 "REFUTED  " + claim + "   n=" + inputs.size() + ", in a run " + where + "\n  " + failure.getMessage()
                         + "\n  sample may find a run that replay can show:  " + command.apply(sample) + "\n";
-        return RunAccount.refuted(
+        return ObservedRunVerdicts.refuted(
                 protocol,
                 Violation.DEFINEDNESS,
                 new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1)));

@@ -5,14 +5,14 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.report.RunAccount;
+import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Status;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sample;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under) {
     /** One claim or termination: what became of it, and more about that. */
-    private record Row(Status status, String verdict, String name, String more) {
+    private record Row(ClaimStatus status, String verdict, String name, String more) {
         String text() {
             return "  %-15s%s%s\n".formatted(verdict, name, more.isEmpty() ? "" : " (" + more + ")");
         }
@@ -62,18 +62,18 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
                             : "what was not reached or exercised may be impossible; try more --rounds, or"
                                     + " another --n\n"));
         }
-        Wording.uncheckedEnforcement(protocol.spec()).ifPresent(note -> text.append("  note: " + note + "\n"));
-        Account account = Account.of(protocol.spec());
+        ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(note -> text.append("  note: " + note + "\n"));
+        ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
         rows.forEach(row -> account.record(row.name(), row.status(), row.verdict()));
         return new Answer(Exit.HOLDS, text.toString(), data(rows, Optional.empty()), summary(rows, 0))
-                .accounted(account, account.claimsNothing() ? Wording.nothingClaimed(protocol) + "\n" : "");
+                .accounted(account, account.claimsNothing() ? ClaimMessages.nothingClaimed(protocol) + "\n" : "");
     }
 
     /** A claim was false, in this run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
         String text = refutation.text() + "  found after " + strength() + "   " + circumstances() + "\n"
-                + Launcher.showing(replay);
-        return RunAccount.refuted(
+                + LauncherScript.showing(replay);
+        return ObservedRunVerdicts.refuted(
                 protocol,
                 refutation.trace().violation().orElseThrow().claim(),
                 new Answer(
@@ -98,17 +98,17 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
                     ? sample.reached().contains(claim.name())
                     : sample.held().get(claim.name()) > 0;
             rows.add(new Row(
-                    seen ? Status.HOLDS : Status.NOT_CHECKED,
+                    seen ? ClaimStatus.HOLDS : ClaimStatus.NOT_CHECKED,
                     claim.kind() == Claim.Kind.REACHABLE ? seen ? REACHED : NOT_REACHED : seen ? HELD : NOT_LOOKED_AT,
                     claim.name(),
-                    Wording.rounds(protocol.spec(), claim.name())));
+                    ClaimMessages.rounds(protocol.spec(), claim.name())));
         }
         for (Sample.Exercised phases : sample.terminations()) {
             rows.add(
                     phases.times() > 0
-                            ? new Row(Status.HOLDS, EXERCISED, phases.name(), Words.count(phases.times(), "time"))
+                            ? new Row(ClaimStatus.HOLDS, EXERCISED, phases.name(), Words.count(phases.times(), "time"))
                             : new Row(
-                                    Status.NOT_CHECKED,
+                                    ClaimStatus.NOT_CHECKED,
                                     NOT_EXERCISED,
                                     phases.name(),
                                     phases.obstacle().orElse("did not start")));

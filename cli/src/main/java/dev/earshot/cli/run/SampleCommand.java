@@ -15,9 +15,9 @@ import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
+import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.shard.ShardedSeries;
-import dev.earshot.cli.shard.Shards;
 import dev.earshot.experiments.worker.RemoteWorkers;
 import dev.earshot.experiments.worker.SamplerText;
 import dev.earshot.runtime.notation.Nearest;
@@ -136,8 +136,8 @@ public final class SampleCommand extends Question implements Shardable {
         SamplerText sampler = new SamplerText(drawn, perRun, seed, Optional.ofNullable(under));
         Optional<Shard> shard = sharding.shard(spec);
         if (shard.isPresent()) {
-            SampleSeries series = new SampleSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
-            return ShardedSeries.run(console, SampleSeries.study(spec, algorithm), shard.get(), folder, series);
+            SampledRunSeries series = new SampledRunSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
+            return ShardedSeries.run(console, SampledRunSeries.study(spec, algorithm), shard.get(), folder, series);
         }
         Sample sample = sharding.merged().isPresent()
                 ? merged(console, sharding.merged().get(), algorithm, sampler, runs)
@@ -145,9 +145,9 @@ public final class SampleCommand extends Question implements Shardable {
         return answer(console, algorithm, predicate, sample);
     }
 
-    private Sample merged(Console console, Shards shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
-        SampleSeries series = new SampleSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
-        ShardedSeries.merge(console, shards, SampleSeries.study(spec, algorithm), series);
+    private Sample merged(Console console, ShardSet shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
+        SampledRunSeries series = new SampledRunSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
+        ShardedSeries.merge(console, shards, SampledRunSeries.study(spec, algorithm), series);
         return series.sum();
     }
 

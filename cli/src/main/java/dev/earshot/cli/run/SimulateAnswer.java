@@ -7,7 +7,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.report.RunAccount;
+import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.core.ProcessFailure;
@@ -17,7 +17,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,8 +72,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
     /** A claim was false in the last run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
         String text = refutation.textOfSimulation() + "  found after " + strength() + "   " + circumstances() + "\n"
-                + Launcher.showing(replay);
-        return RunAccount.refuted(
+                + LauncherScript.showing(replay);
+        return ObservedRunVerdicts.refuted(
                 all.protocol(),
                 refutation.trace().violation().orElseThrow().claim(),
                 new Answer(Exit.REFUTED, text, data(facts(), Optional.of(refutation.data(file))), summary(1)));
@@ -84,7 +84,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         String text = "REFUTED  " + all.protocol().name() + "." + Violation.DEFINEDNESS + "   n="
                 + all.inputs().size() + ", in a simulated run\n  " + failure.getMessage() + "\n  found after "
                 + strength() + "   " + circumstances() + "\n";
-        return RunAccount.refuted(
+        return ObservedRunVerdicts.refuted(
                 all.protocol(),
                 Violation.DEFINEDNESS,
                 new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1)));

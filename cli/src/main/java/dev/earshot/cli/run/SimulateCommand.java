@@ -17,12 +17,12 @@ import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
+import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.shard.ShardedSeries;
-import dev.earshot.cli.shard.Shards;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.SingleInstance;
-import dev.earshot.experiments.stall.Diagnosis;
+import dev.earshot.experiments.stall.StallDiagnosis;
 import dev.earshot.experiments.worker.RemoteWorkers;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.monitor.BrokenRun;
@@ -136,10 +136,10 @@ public final class SimulateCommand extends Question implements Shardable {
             return found.around(answer(console, found.setting(), one), protocol);
         }
         Optional<Shard> shard = sharding.shard(spec);
-        Optional<Shards> shards = sharding.merged();
+        Optional<ShardSet> shards = sharding.merged();
         if (shard.isPresent() || shards.isPresent()) {
-            try (SimulateSeries<P> series =
-                    new SimulateSeries<>(setting, all, runs, threads(setting), this::isInterrupted)) {
+            try (SimulatedRunSeries<P> series =
+                    new SimulatedRunSeries<>(setting, all, runs, threads(setting), this::isInterrupted)) {
                 if (shard.isPresent()) {
                     return ShardedSeries.run(console, series.study(spec), shard.get(), options.folder, series);
                 }
@@ -159,7 +159,7 @@ public final class SimulateCommand extends Question implements Shardable {
         }
         SingleInstance<P> run = number == 0 ? all.first() : all.maker(setting).run(number, this::isInterrupted);
         RunRecord record = run.episode().record();
-        return Diagnosis.of(all.protocol(), setting, record, Diagnosis.live(record));
+        return StallDiagnosis.of(all.protocol(), setting, record, StallDiagnosis.live(record));
     }
 
     private <P extends RoundProcess<?, ?>> void simulate(Console console, Setting setting, Simulated<P> all)
@@ -189,9 +189,10 @@ public final class SimulateCommand extends Question implements Shardable {
     private <P extends RoundProcess<?, ?>> void simulateHere(
             Setting setting, Simulated<P> all, int end, ProgressBar progress) {
         int count = end - all.runs() > 1 ? threads(setting) : 1;
-        try (RunsAhead<P> ahead = new RunsAhead<>(all.maker(setting), all.runs(), end, count, this::isInterrupted)) {
+        try (ParallelRuns<P> ahead =
+                new ParallelRuns<>(all.maker(setting), all.runs(), end, count, this::isInterrupted)) {
             while (all.runs() < end && all.failing().isEmpty() && !isInterrupted()) {
-                RunsAhead.Made<P> run = ahead.next();
+                ParallelRuns.Made<P> run = ahead.next();
                 if (!run.cutShort() || run.brief().decided().isPresent()) {
                     all.add(run);
                 }

@@ -42,7 +42,7 @@ final class Simulated<P extends RoundProcess<?, ?>> {
         add(instance.brief());
     }
 
-    void add(RunsAhead.Made<P> run) {
+    void add(ParallelRuns.Made<P> run) {
         if (run.whole() == null) {
             add(run.brief());
         } else {
@@ -65,7 +65,7 @@ final class Simulated<P extends RoundProcess<?, ?>> {
     }
 
     /** Makes its runs in the setting; they are numbered from 0. */
-    RunsAhead.Maker<P> maker(Setting setting) {
+    ParallelRuns.Maker<P> maker(Setting setting) {
         return (number, stop) -> SingleInstance.run(setting, protocol, seed + number, inputs, stop);
     }
 

@@ -11,11 +11,11 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.stall.Adversities;
-import dev.earshot.experiments.stall.Fate;
+import dev.earshot.experiments.stall.FaultScheduleRunner;
+import dev.earshot.experiments.stall.FaultScheduleSpace;
 import dev.earshot.experiments.stall.Outage;
-import dev.earshot.experiments.stall.SimulatedTrial;
-import dev.earshot.experiments.stall.WorstSearch;
+import dev.earshot.experiments.stall.ScheduleOutcome;
+import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.specs.RoundProcess;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param bound the longest delay, as a text
  */
 @NullMarked
-record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, long seed) {
+record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bound, long seed) {
     static final int RUNS = 1000;
 
     /** Below half of the first default timeout, as a synchronous algorithm needs it. */
@@ -65,20 +65,22 @@ record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, lon
         String bound = isGiven(command, "--delay") ? base.texts().getOrDefault(Key.DELAY, BOUND) : BOUND;
         int count = isGiven(command, "--runs") ? runs : RUNS;
         Protocol<P> protocol = of.protocol();
-        SimulatedTrial<P> trial = new SimulatedTrial<>(base, protocol, of.seed(), stop);
+        FaultScheduleRunner<P> trial = new FaultScheduleRunner<>(base, protocol, of.seed(), stop);
         try (ProgressBar progress = new ProgressBar(console, "schedules", count)) {
-            Adversities schedules = new Adversities(
+            FaultScheduleSpace schedules = new FaultScheduleSpace(
                     protocol,
                     of.inputs(),
                     isGiven(command, "--inputs") ? List.of() : of.inputs(),
                     duration(bound),
                     outages(command, base),
                     base.parameters().network().adversary().lies().liars());
-            WorstSearch.Found found = new WorstSearch(schedules, trial, stop).run(of.seed(), count, progress::done);
-            if (found.fate().kind() == Fate.Kind.BLOCKED
-                    && trial.patiently(found.worst()).kind() != Fate.Kind.BLOCKED
+            WorstScheduleSearch.Found found =
+                    new WorstScheduleSearch(schedules, trial, stop).run(of.seed(), count, progress::done);
+            if (found.fate().kind() == ScheduleOutcome.Kind.BLOCKED
+                    && trial.patiently(found.worst()).kind() != ScheduleOutcome.Kind.BLOCKED
                     && !stop.getAsBoolean()) {
-                found = new WorstSearch(schedules, trial::patiently, stop).run(of.seed(), count, progress::done);
+                found = new WorstScheduleSearch(schedules, trial::patiently, stop)
+                        .run(of.seed(), count, progress::done);
             }
             if (found.tried() == 0) {
                 throw new CancellationException("no run had come to its end");
@@ -117,7 +119,7 @@ record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, lon
 
     /** The answer of the search, around that of the worst schedule's run. */
     Answer around(Answer run, ProtocolOptions protocol) {
-        Fate.Kind kind = found.fate().kind();
+        ScheduleOutcome.Kind kind = found.fate().kind();
         String again = protocol.classPath.command(arguments(protocol));
         String text = "SEARCHED " + Words.count(found.tried(), "schedule") + " with delays up to " + bound + ": "
                 + finding() + "\n"
@@ -137,7 +139,7 @@ record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, lon
         search.put("command", again);
         Map<String, Object> data = new LinkedHashMap<>(run.data());
         data.put("search", search);
-        boolean isHidden = kind != Fate.Kind.DECIDED && run.exit() == Exit.HOLDS;
+        boolean isHidden = kind != ScheduleOutcome.Kind.DECIDED && run.exit() == Exit.HOLDS;
         return new Answer(isHidden ? Exit.UNDECIDED : run.exit(), text, data, summary);
     }
 

@@ -67,8 +67,8 @@ public final class MergeCommand implements Command {
 
     @Override
     public Exit run(Console console) throws Exception {
-        Shards shards = Shards.read(console, places);
-        Study study = shards.study();
+        ShardSet shards = ShardSet.read(console, places);
+        StudyIdentity study = shards.study();
         CommandLine line = spec.root().subcommands().get(study.command());
         if (line == null || !(line.getCommand() instanceof Shardable command)) {
             throw ShardFile.damaged(shards.name(0), "'" + study.command() + "' is no command that has shards");
@@ -86,7 +86,7 @@ public final class MergeCommand implements Command {
         return command.run(console);
     }
 
-    private List<String> arguments(Console console, Study study, CommandLine line) {
+    private List<String> arguments(Console console, StudyIdentity study, CommandLine line) {
         List<String> arguments = new ArrayList<>(classPath.given());
         arguments.add("--format=" + format.name().toLowerCase(Locale.ROOT));
         if (folder != null) {

@@ -2,7 +2,7 @@ package dev.earshot.cli.shard;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
-import dev.earshot.experiments.run.ResultLines;
+import dev.earshot.experiments.run.ResultLineReader;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -35,17 +35,17 @@ record ShardFile(
     static final String FOLDER = "shards";
 
     /** Which shard of which study a file has. */
-    record Header(Shard shard, Study study) {}
+    record Header(Shard shard, StudyIdentity study) {}
 
     /**
      * Reads a file, and hands over each record that is before its first fault.
      *
      * @throws InputException if it is of another version of the format
      */
-    static ShardFile read(Path path, String name, Consumer<Fields> records) {
+    static ShardFile read(Path path, String name, Consumer<ShardRecord> records) {
         Reading reading = new Reading(name, records);
         try {
-            ResultLines.read(path, reading::line);
+            ResultLineReader.read(path, reading::line);
         } catch (IOException e) {
             reading.fail("it cannot be read: " + Recordings.why(e));
         }
@@ -68,7 +68,7 @@ record ShardFile(
 
     private static final class Reading {
         private final String name;
-        private final Consumer<Fields> records;
+        private final Consumer<ShardRecord> records;
         private final ShardLines lines = new ShardLines();
         private final Map<String, List<String>> facts = new LinkedHashMap<>();
         private final MessageDigest sha256;
@@ -79,7 +79,7 @@ record ShardFile(
         private long count;
         private boolean ended;
 
-        Reading(String name, Consumer<Fields> records) {
+        Reading(String name, Consumer<ShardRecord> records) {
             this.name = name;
             this.records = records;
             try {
@@ -113,7 +113,7 @@ record ShardFile(
                 byte[] content = line.substring(0, line.lastIndexOf('\t')).getBytes(StandardCharsets.UTF_8);
                 digest = digest.add(new BigInteger(1, sha256.digest(content)));
                 count++;
-                records.accept(new Fields(name, number, fields));
+                records.accept(new ShardRecord(name, number, fields));
             }
         }
 
@@ -138,7 +138,7 @@ record ShardFile(
             } else if (kind.equals(ShardLines.STUDY) && fields.size() >= 2) {
                 facts.put(fields.get(1), fields.subList(2, fields.size()));
             } else if (shard != null && kind.equals(ShardLines.BEGIN)) {
-                header = new Header(shard, new Study(facts));
+                header = new Header(shard, new StudyIdentity(facts));
             } else {
                 fail("line " + number + " does not belong in its header");
             }

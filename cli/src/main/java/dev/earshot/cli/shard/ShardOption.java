@@ -17,7 +17,7 @@ public final class ShardOption {
     @Nullable
     Shard shard;
 
-    private @Nullable Shards merged;
+    private @Nullable ShardSet merged;
 
     /**
      * The shard to make, if one is asked for.
@@ -39,11 +39,11 @@ public final class ShardOption {
     }
 
     /** The shards that have the runs, if the command was started by {@code merge}. */
-    public Optional<Shards> merged() {
+    public Optional<ShardSet> merged() {
         return Optional.ofNullable(merged);
     }
 
-    void merge(Shards shards) {
+    void merge(ShardSet shards) {
         merged = shards;
     }
 }

@@ -20,13 +20,13 @@ public final class ShardedSeries {
     /** Of another Earshot's shards, the stretches that begin before this run are repeated. */
     private static final int CHECKED = 256;
 
-    private final Series series;
+    private final RunSeries series;
     private final int first;
     private final int end;
     private int next;
     private boolean failing;
 
-    private ShardedSeries(Series series, Shard shard) {
+    private ShardedSeries(RunSeries series, Shard shard) {
         this.series = series;
         this.first = shard.first(series.size());
         this.end = shard.end(series.size());
@@ -34,8 +34,8 @@ public final class ShardedSeries {
     }
 
     /** Makes what is missing of a shard, and writes it under the folder. */
-    public static Answer run(Console console, Study study, Shard shard, Path folder, Series series) {
-        try (Attempt attempt = new Attempt(console, study, shard, folder)) {
+    public static Answer run(Console console, StudyIdentity study, Shard shard, Path folder, RunSeries series) {
+        try (ShardWriter attempt = new ShardWriter(console, study, shard, folder)) {
             try {
                 return new ShardedSeries(series, shard).run(console, attempt);
             } catch (CancellationException e) {
@@ -44,15 +44,15 @@ public final class ShardedSeries {
         }
     }
 
-    private Answer run(Console console, Attempt attempt) {
+    private Answer run(Console console, ShardWriter attempt) {
         attempt.resume(this::pass);
         boolean recorded = failing;
         try (ProgressBar progress = new ProgressBar(console, "runs", end - first)) {
             while (next < end && !failing) {
-                Series.Stretch stretch = series.make(next, end);
+                RunSeries.Stretch stretch = series.make(next, end);
                 if (stretch.runs() > 0) {
-                    Fields.Builder record =
-                            new Fields.Builder().text(RUNS).number(next).number(stretch.runs());
+                    ShardRecord.Builder record =
+                            new ShardRecord.Builder().text(RUNS).number(next).number(stretch.runs());
                     stretch.figures().forEach(record::text);
                     attempt.add(record.build());
                 }
@@ -87,7 +87,7 @@ public final class ShardedSeries {
     }
 
     /** Checks that a record follows the last one, and moves past it; the number of its runs that did not fail. */
-    private int pass(Fields record) {
+    private int pass(ShardRecord record) {
         if (failing || next == end || record.count() != next) {
             throw record.unexpected();
         } else if (record.kind().equals(FAILING)) {
@@ -108,15 +108,15 @@ public final class ShardedSeries {
      * @param here the study of the series
      * @throws InputException if the shards are not of that study
      */
-    public static void merge(Console console, Shards shards, Study here, Series series) {
-        Provenance provenance = shards.compare(console, here, name -> true);
+    public static void merge(Console console, ShardSet shards, StudyIdentity here, RunSeries series) {
+        ShardProvenance provenance = shards.compare(console, here, name -> true);
         int checked = switch (provenance) {
             case THIS_EARSHOT -> 0;
             case OTHER_EARSHOT -> CHECKED;
             case OTHER_CLASSES -> series.size();
         };
         Function<String, InputException> differs =
-                provenance == Provenance.THIS_EARSHOT ? ShardedSeries::unrepeatable : shards::changed;
+                provenance == ShardProvenance.THIS_EARSHOT ? ShardedSeries::unrepeatable : shards::changed;
         for (int index = 0; index < shards.count(); index++) {
             ShardedSeries shard = new ShardedSeries(series, new Shard(index, shards.count()));
             String name = shards.name(index);
@@ -143,8 +143,8 @@ public final class ShardedSeries {
     }
 
     /** Whether the stretch that is made here has the figures that are left to read in the record. */
-    private boolean makes(int from, int runs, Fields record) {
-        Series.Stretch stretch = series.make(from, end);
+    private boolean makes(int from, int runs, ShardRecord record) {
+        RunSeries.Stretch stretch = series.make(from, end);
         return stretch.runs() == runs && stretch.figures().equals(record.unread());
     }
 

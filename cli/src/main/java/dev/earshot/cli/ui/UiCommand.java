@@ -4,12 +4,12 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Recordings;
-import dev.earshot.cli.options.ClassFiles;
 import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.ClassPathSnapshot;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.cli.ui.worker.Form;
+import dev.earshot.cli.ui.worker.RequestForm;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -82,9 +82,10 @@ public final class UiCommand implements Command {
             throw new InputException("--port " + port + " is no port; give one from 1 to " + LAST_PORT + ", or none");
         }
         List<Path> places = classPath.places(console);
-        ClassFiles loaded = ClassFiles.in(places);
-        try (Session session = new Session(console, places, new KeptRuns(console, runs), !noVerify, !noInfer);
-                Server server = listening(console, session)) {
+        ClassPathSnapshot loaded = ClassPathSnapshot.in(places);
+        try (WorkbenchSession session =
+                        new WorkbenchSession(console, places, new SavedRunFolder(console, runs), !noVerify, !noInfer);
+                WorkbenchServer server = listening(console, session)) {
             begin(console, session);
             Thread watcher = new Thread(() -> watch(loaded, session), "earshot-ui-classes");
             watcher.setDaemon(true);
@@ -101,9 +102,9 @@ public final class UiCommand implements Command {
         return Exit.HOLDS;
     }
 
-    private Server listening(Console console, Session session) {
+    private WorkbenchServer listening(Console console, WorkbenchSession session) {
         try {
-            return new Server(port, PATIENCE, session::answer, console.err());
+            return new WorkbenchServer(port, PATIENCE, session::answer, console.err());
         } catch (IOException e) {
             throw new InputException(
                     "port " + port + " of 127.0.0.1 cannot be used: " + e.getMessage()
@@ -112,7 +113,7 @@ public final class UiCommand implements Command {
         }
     }
 
-    private void begin(Console console, Session session) {
+    private void begin(Console console, WorkbenchSession session) {
         boolean isFile = subject != null && (subject.endsWith(".json") || subject.contains("/"));
         if ((subject == null || isFile) && (n != null || !parameters.isEmpty())) {
             throw new InputException("--n and -P are for a new run; name a PROTOCOL, or leave them out");
@@ -121,19 +122,20 @@ public final class UiCommand implements Command {
             if (subject != null && isFile) {
                 session.open(Recordings.locate(console, Path.of(subject)));
             } else if (subject != null) {
-                Form form = Form.EMPTY.with("protocol", subject).with("parameters", String.join("\n", parameters));
+                RequestForm form =
+                        RequestForm.EMPTY.with("protocol", subject).with("parameters", String.join("\n", parameters));
                 session.create(n == null ? form : form.with("n", n));
             }
-        } catch (Child.Failure | InvalidPathException e) {
+        } catch (WorkerProcess.Failure | InvalidPathException e) {
             throw new InputException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static void watch(ClassFiles first, Session session) {
+    private static void watch(ClassPathSnapshot first, WorkbenchSession session) {
         try {
-            for (ClassFiles loaded = first; !loaded.places().isEmpty(); session.reload()) {
+            for (ClassPathSnapshot loaded = first; !loaded.places().isEmpty(); session.reload()) {
                 loaded.awaitChange();
-                loaded = ClassFiles.settled(loaded.places());
+                loaded = ClassPathSnapshot.settled(loaded.places());
             }
         } catch (InterruptedException e) {
             // the command has ended

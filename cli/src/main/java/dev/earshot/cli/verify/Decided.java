@@ -43,7 +43,7 @@ public final class Decided implements AutoCloseable {
     private Optional<Map.Entry<String, Trace>> refutation = Optional.empty();
     private Optional<ObligationReport> notInductive = Optional.empty();
     private boolean isInferring;
-    private InferredSoFar inferred;
+    private InferenceCheckpoint inferred;
     private Optional<Supplier<String>> goal = Optional.empty();
     /** By open obligation, its claim. */
     private final Map<String, String> open = new HashMap<>();
@@ -73,7 +73,7 @@ public final class Decided implements AutoCloseable {
         protocol = next.name();
         lines.clear();
         open.clear();
-        inferred = new InferredSoFar(console, next);
+        inferred = new InferenceCheckpoint(console, next);
         advised.clear();
         notInductive = Optional.empty();
         isInferring = false;

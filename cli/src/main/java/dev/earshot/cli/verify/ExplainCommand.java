@@ -11,7 +11,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Reasons;
@@ -86,13 +86,13 @@ public final class ExplainCommand extends Question {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
-        Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
+        Optional<Answer> nothing = VariationVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();
         }
         try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1)) {
             Verifier verifier = new Verifier(Options.usual(), progress::at, reader);
-            return new VariationAccount(protocol, claims, verifier)
+            return new VariationVerdicts(protocol, claims, verifier)
                     .explained(asked(protocol, reader, verifier, progress));
         }
     }
@@ -165,7 +165,7 @@ public final class ExplainCommand extends Question {
         text.append(Words.count(reasons.claims().size(), "claim")).append(", for every n\n");
         for (Reason reason : reasons.claims()) {
             text.append("\n  ")
-                    .append(Wording.names(protocol.spec(), List.of(reason.claim())))
+                    .append(ClaimMessages.names(protocol.spec(), List.of(reason.claim())))
                     .append('\n');
             reason.open().forEach(obligation -> line(text, "open", obligation, ""));
             lines(text, "from", reason.invariants());

@@ -3,7 +3,7 @@ package dev.earshot.cli.verify;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.variation.GuardWeakening.Trials;
 import dev.earshot.verifier.variation.GuardWeakening.Tried;
@@ -51,7 +51,7 @@ record GuardsAnswer(Protocol<?> protocol, Set<String> claims, Trials found) {
 
     private String text() {
         StringBuilder text = new StringBuilder(
-                "GUARDS " + protocol.name() + "   for " + Wording.names(protocol.spec(), claims) + "\n\n");
+                "GUARDS " + protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims) + "\n\n");
         if (found.asWritten().finding() != Finding.PROVED) {
             return text + "  no guard is weakened until the claims are proved; verify tells more\n"
                     + WeakeningAnswer.lines("as written", found.asWritten()) + "\n";

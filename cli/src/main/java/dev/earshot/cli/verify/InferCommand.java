@@ -11,10 +11,10 @@ import dev.earshot.cli.options.Stated;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.account.Account;
-import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.diagnosis.ReportNotes;
@@ -67,7 +67,7 @@ public final class InferCommand extends Question {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
-        Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
+        Optional<Answer> nothing = VariationVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();
         }
@@ -93,7 +93,7 @@ public final class InferCommand extends Question {
         Stated.require(kept, "--keep", "invariant", invariants, protocol);
         Set<String> ignored = new LinkedHashSet<>(fromScratch ? invariants : List.of());
         kept.forEach(ignored::remove);
-        if (ignored.size() == Account.of(protocol.spec()).entries().size()) {
+        if (ignored.size() == ClaimStatusTable.of(protocol.spec()).entries().size()) {
             throw new InputException("--from-scratch leaves no claim of " + protocol.name()
                     + "; name the invariants to prove with --keep");
         }
@@ -134,9 +134,9 @@ public final class InferCommand extends Question {
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("inferred", found.statements().size());
         summary.putAll(reports.figures());
-        Account account = Account.of(protocol.spec());
-        ignored.forEach(claim -> account.record(claim, Status.DESELECTED));
-        Accounting.of(found.report()).entries().stream()
+        ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
+        ignored.forEach(claim -> account.record(claim, ClaimStatus.DESELECTED));
+        ClaimAccounting.of(found.report()).entries().stream()
                 .filter(claim -> account.has(claim.name()) && !ignored.contains(claim.name()))
                 .forEach(claim -> account.record(claim.name(), claim.status(), claim.why()));
         return new Answer(exit, text.toString(), data, summary).accounted(account, "");

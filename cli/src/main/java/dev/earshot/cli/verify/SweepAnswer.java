@@ -4,7 +4,7 @@ import dev.earshot.cli.console.Table;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.variation.Sweep;
 import dev.earshot.verifier.variation.Sweep.Finding;
@@ -44,7 +44,7 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
                 ? Exit.REFUTED
                 : counting.contains(Finding.UNKNOWN) ? Exit.UNDECIDED : Exit.HOLDS;
         String head = "SWEPT " + protocol.name() + "   " + (n == null ? "every n that the constraints allow" : "n=" + n)
-                + ", " + Wording.names(protocol.spec(), claims);
+                + ", " + ClaimMessages.names(protocol.spec(), claims);
         return new Answer(exit, head + "\n\n" + table() + "\n" + notes(), data, summary);
     }
 

@@ -14,9 +14,9 @@ import dev.earshot.cli.options.Stated;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Accounting;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
@@ -196,8 +196,8 @@ public final class VerifyCommand implements Command {
             throw new InputException(
                     "--save-lemmas saves what is inferred for all claims; give it without --quick, --no-infer and --claim");
         }
-        Optional<UnchangedRun> unchanged = unchanged(console, protocols);
-        Optional<String> known = unchanged.flatMap(UnchangedRun::output);
+        Optional<VerifyOutputCache> unchanged = unchanged(console, protocols);
+        Optional<String> known = unchanged.flatMap(VerifyOutputCache::output);
         if (known.isPresent()) {
             console.out().print(known.get());
             console.out().flush();
@@ -228,7 +228,7 @@ public final class VerifyCommand implements Command {
     }
 
     /** Present if the command only prints the summary of one algorithm of the user. */
-    private Optional<UnchangedRun> unchanged(Console console, List<Protocol<?>> protocols) {
+    private Optional<VerifyOutputCache> unchanged(Console console, List<Protocol<?>> protocols) {
         List<Path> places = new ArrayList<>(classPath.places(console));
         boolean printsMore = format != Format.TEXT || folder != null || obligations || verbose || annotations;
         boolean doesMore = noCache || quick || seeds != null || second != null || lemmas.saves;
@@ -236,11 +236,11 @@ public final class VerifyCommand implements Command {
                 || doesMore
                 || places.isEmpty()
                 || protocols.size() != 1
-                || !Inside.parts(protocols.get(0)).isEmpty()) {
+                || !ProtocolStructure.parts(protocols.get(0)).isEmpty()) {
             return Optional.empty();
         }
         places.add(lemmas.folder(console).file(protocols.get(0)));
-        return Optional.of(new UnchangedRun(
+        return Optional.of(new VerifyOutputCache(
                 given.orElseGet(() -> store(console)),
                 protocols.get(0),
                 places,
@@ -267,7 +267,7 @@ public final class VerifyCommand implements Command {
         List<Protocol<?>> protocols = new ArrayList<>();
         types.values().forEach(type -> protocols.add(Protocols.make(type, values.forSomeGroup(type))));
         List<String> stated = claims.stream()
-                .filter(claim -> !Accounting.isDefinedness(claim))
+                .filter(claim -> !ClaimAccounting.isDefinedness(claim))
                 .toList();
         protocols.forEach(protocol -> Stated.requireClaims(stated, "--claim", protocol));
         return protocols;

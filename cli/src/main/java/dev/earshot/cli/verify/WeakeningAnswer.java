@@ -3,7 +3,7 @@ package dev.earshot.cli.verify;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.variation.Sweep.Finding;
@@ -57,7 +57,7 @@ record WeakeningAnswer(Protocol<?> protocol, Set<String> claims, List<Weakened> 
 
     private String text() {
         StringBuilder text = new StringBuilder(
-                "WEAKENED " + protocol.name() + "   for " + Wording.names(protocol.spec(), claims) + "\n\n");
+                "WEAKENED " + protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims) + "\n\n");
         if (assumptions.isEmpty()) {
             text.append("  it assumes nothing of heard-of sets\n\n");
         }

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The API is what the marks say, and holds all that each release promised: docs/api.md. */
 class ApiTest {
-    private static final Path LISTS = Source.ROOT.resolve("cli/src/test/api");
+    private static final Path LISTS = MainSourceFile.ROOT.resolve("cli/src/test/api");
     private static final Signatures TODAY = new Signatures(ApiTest.class.getClassLoader());
     private static final SortedMap<String, ApiType> API =
-            TODAY.of(Source.api().stream().map(Source::name).toList());
+            TODAY.of(MainSourceFile.api().stream().map(MainSourceFile::name).toList());
 
     /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */
     private static final Set<String> HOMONYMS =
@@ -45,7 +45,7 @@ class ApiTest {
     @Tag("medium")
     @TestFactory
     Stream<DynamicTest> nothing_that_a_release_promised_is_broken() {
-        List<Path> lists = Source.files(LISTS, ".signatures");
+        List<Path> lists = MainSourceFile.files(LISTS, ".signatures");
         assertThat(lists).contains(LISTS.resolve("20329b77/java.signatures"));
 
         return lists.stream()
@@ -54,7 +54,7 @@ class ApiTest {
 
     @Test
     void the_list_of_this_version_is_complete() throws IOException {
-        String version = found("<version>([\\d.]+)", Source.read(Source.ROOT.resolve("pom.xml")))
+        String version = found("<version>([\\d.]+)", MainSourceFile.read(MainSourceFile.ROOT.resolve("pom.xml")))
                 .findFirst()
                 .orElseThrow();
         Path list = LISTS.resolve(version).resolve("java.signatures");
@@ -69,7 +69,7 @@ class ApiTest {
         }
 
         assertThat(list).as("-Dgolden.update=true makes it").exists();
-        Set<String> listed = qualifiedLines(ApiType.parse(Source.read(list)));
+        Set<String> listed = qualifiedLines(ApiType.parse(MainSourceFile.read(list)));
         assertThat(qualifiedLines(List.copyOf(API.values())).stream().filter(line -> !listed.contains(line)))
                 .as("new API; hide it or mark it @Internal, or promise it with -Dgolden.update=true")
                 .isEmpty();
@@ -106,19 +106,19 @@ class ApiTest {
 
     @Test
     void javadoc_hides_exactly_what_is_internal() {
-        assertThat(Source.ALL.stream()
+        assertThat(MainSourceFile.ALL.stream()
                         .filter(source -> source.has("@Internal") != source.has(" * @hidden")
                                 || found("(?s)(/\\*\\*.*?\\*/[^({;]*)", source.text())
                                         .anyMatch(
                                                 head -> head.contains(" @Internal\n") && !head.contains("* @hidden\n")))
-                        .map(Source::name))
+                        .map(MainSourceFile::name))
                 .as("@Internal and the tag @hidden go together")
                 .isEmpty();
     }
 
     private static void assertKept(Path list) {
-        List<ApiType> released = ApiType.parse(Source.read(list));
-        List<String> breaks = Breaks.of(released, TODAY);
+        List<ApiType> released = ApiType.parse(MainSourceFile.read(list));
+        List<String> breaks = BreakingChanges.of(released, TODAY);
         if (list.startsWith(LISTS.resolve("20329b77"))) {
             WIDER_RECORDS.forEach(name -> breaks.removeIf(line -> line.startsWith(name + ": its components changed")));
         }
@@ -148,10 +148,10 @@ class ApiTest {
 
     /** Public types of the libraries outside the API that are imported, or whose simple name stands in code. */
     private static List<String> undeclared(Set<String> api) {
-        Set<String> internal = Source.ALL.stream()
-                .filter(source -> Source.MODULES.contains(source.module()))
+        Set<String> internal = MainSourceFile.ALL.stream()
+                .filter(source -> MainSourceFile.MODULES.contains(source.module()))
                 .filter(source -> source.text().contains("\npublic ") && !api.contains(source.name()))
-                .map(Source::name)
+                .map(MainSourceFile::name)
                 .collect(Collectors.toSet());
         Set<String> onlyInternal = internal.stream().map(ApiTest::simple).collect(Collectors.toSet());
         api.forEach(name -> onlyInternal.remove(simple(name)));
@@ -159,7 +159,7 @@ class ApiTest {
 
         List<String> named = new ArrayList<>();
         for (Path file : documents()) {
-            String text = Source.read(file);
+            String text = MainSourceFile.read(file);
             String code = file.toString().endsWith(".md")
                     ? found("(?s)(```java.*?```|(?<!`)`[^`\\n]+`)", text).collect(Collectors.joining(" "))
                     : text;
@@ -173,7 +173,7 @@ class ApiTest {
                                     ? found("(?<![\\w.])([A-Z]\\w+)", code).filter(onlyInternal::contains)
                                     : Stream.<String>empty())
                     .distinct()
-                    .forEach(name -> named.add(Source.ROOT.relativize(file) + " names " + name));
+                    .forEach(name -> named.add(MainSourceFile.ROOT.relativize(file) + " names " + name));
         }
         return named;
     }
@@ -181,9 +181,9 @@ class ApiTest {
     /** All but the page on upgrading, which also says what became of types that were merely public. */
     private static List<Path> documents() {
         return Stream.of("README.md", "docs", "cli/src/main/resources")
-                .map(Source.ROOT::resolve)
-                .flatMap(place ->
-                        Stream.concat(Source.files(place, ".md").stream(), Source.files(place, ".java").stream()))
+                .map(MainSourceFile.ROOT::resolve)
+                .flatMap(place -> Stream.concat(
+                        MainSourceFile.files(place, ".md").stream(), MainSourceFile.files(place, ".java").stream()))
                 .filter(file -> !file.endsWith("upgrading.md"))
                 .toList();
     }

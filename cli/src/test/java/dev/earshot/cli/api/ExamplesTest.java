@@ -91,7 +91,7 @@ class ExamplesTest {
                     "cli/src/test/java/dev/earshot/cli/api/ExamplesTest.java",
                     "docs/examples/BallotVote.java",
                     "docs/sequences/Auction.java")
-            .map(file -> compact(Source.read(Source.ROOT.resolve(file))))
+            .map(file -> compact(MainSourceFile.read(MainSourceFile.ROOT.resolve(file))))
             .toList();
 
     @TempDir
@@ -99,7 +99,7 @@ class ExamplesTest {
 
     @Test
     void every_example_in_javadoc_stands_in_a_compiled_file() {
-        assertThat(Source.api())
+        assertThat(MainSourceFile.api())
                 .allSatisfy(source -> assertThat(uncompiled(source.text()))
                         .as("examples of %s", source.name())
                         .isEmpty());
@@ -107,8 +107,8 @@ class ExamplesTest {
 
     @Test
     void a_planted_example_with_another_method_is_found() {
-        String javadoc =
-                Source.read(Source.ROOT.resolve("specs/src/main/java/dev/earshot/specs/sampling/Sampler.java"));
+        String javadoc = MainSourceFile.read(
+                MainSourceFile.ROOT.resolve("specs/src/main/java/dev/earshot/specs/sampling/Sampler.java"));
 
         assertThat(uncompiled(javadoc.replace("10_000).seed(", "10_000).seeded(")))
                 .hasSize(1);
@@ -116,7 +116,7 @@ class ExamplesTest {
 
     @Test
     void the_packages_where_users_start_have_an_example() {
-        assertThat(Source.api().stream()
+        assertThat(MainSourceFile.api().stream()
                         .filter(source -> source.name().endsWith("/package-info"))
                         .filter(source -> EXAMPLE.matcher(source.text()).find())
                         .map(source -> source.folder().substring("dev/earshot/".length())))

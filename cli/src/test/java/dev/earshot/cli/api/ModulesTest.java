@@ -35,21 +35,21 @@ class ModulesTest {
             "cli", "dev.earshot.cli");
     private static final Pattern EXPORTS = Pattern.compile("exports ([\\w.]+)(?: to([^;]+))?;");
     private static final Pattern IMPORT = Pattern.compile("\\nimport (?:static )?(dev\\.earshot[a-z.]+)\\.[A-Z]");
-    private static final Path PROGRAM = Source.ROOT.resolve("cli/src/test/modular");
+    private static final Path PROGRAM = MainSourceFile.ROOT.resolve("cli/src/test/modular");
 
     @TempDir
     Path folder;
 
     @Test
     void the_modules_keep_their_names_and_are_open() {
-        assertThat(Source.MODULES)
+        assertThat(MainSourceFile.MODULES)
                 .allSatisfy(
                         module -> assertThat(descriptor(module)).contains("open module " + NAMES.get(module) + " {"));
     }
 
     @Test
     void the_api_is_exported_to_all_and_other_packages_to_the_modules_that_use_them() {
-        assertThat(Source.MODULES)
+        assertThat(MainSourceFile.MODULES)
                 .allSatisfy(module -> assertThat(exports(descriptor(module)))
                         .as("the exports in the module-info.java of %s", module)
                         .containsExactlyElementsOf(needed(module)));
@@ -57,11 +57,12 @@ class ModulesTest {
 
     @Test
     void javadoc_leaves_out_exactly_the_packages_of_qualified_exports() {
-        String excluded = Source.read(Source.ROOT.resolve("pom.xml")).split("</?excludePackageNames>", -1)[1];
+        String excluded =
+                MainSourceFile.read(MainSourceFile.ROOT.resolve("pom.xml")).split("</?excludePackageNames>", -1)[1];
 
         assertThat(excluded.replace("*", "dev.earshot").split(":", -1))
                 .as("excludePackageNames in pom.xml")
-                .containsExactlyInAnyOrderElementsOf(Source.LIBRARIES.stream()
+                .containsExactlyInAnyOrderElementsOf(MainSourceFile.LIBRARIES.stream()
                         .flatMap(module -> EXPORTS.matcher(descriptor(module)).results())
                         .filter(found -> found.group(2) != null)
                         .map(found -> found.group(1))
@@ -88,9 +89,10 @@ class ModulesTest {
         String junit = path(isJunit.and(isOfTests.negate()));
         Path classes = folder.resolve("classes");
         List<String> javac = new ArrayList<>(List.of("-p", modules, "-cp", junit, "-d", classes.toString()));
-        Source.files(PROGRAM, ".java").forEach(file -> javac.add(file.toString()));
-        javac.add(
-                Source.ROOT.resolve("docs/tutorial/tutorial/TwoThirdsVote.java").toString());
+        MainSourceFile.files(PROGRAM, ".java").forEach(file -> javac.add(file.toString()));
+        javac.add(MainSourceFile.ROOT
+                .resolve("docs/tutorial/tutorial/TwoThirdsVote.java")
+                .toString());
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         ToolProvider.getSystemJavaCompiler().run(null, said, said, javac.toArray(String[]::new));
         assertThat(said.toString(StandardCharsets.UTF_8)).isEmpty();
@@ -116,7 +118,7 @@ class ModulesTest {
             program.destroyForcibly();
         }
 
-        assertThat(Source.read(output).lines())
+        assertThat(MainSourceFile.read(output).lines())
                 .containsSubsequence(
                         "module dev.earshot.specs",
                         "group decided 2",
@@ -129,12 +131,12 @@ class ModulesTest {
     /** The entries of this JVM's class path that pass, which is asked without the folders above the repository. */
     private static String path(Predicate<String> passes) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> passes.test(entry.replace(Source.ROOT.toString(), "")))
+                .filter(entry -> passes.test(entry.replace(MainSourceFile.ROOT.toString(), "")))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static String descriptor(String module) {
-        return Source.read(Source.ROOT.resolve(module).resolve("src/main/java/module-info.java"));
+        return MainSourceFile.read(MainSourceFile.ROOT.resolve(module).resolve("src/main/java/module-info.java"));
     }
 
     /** Each as {@code package} or {@code package to module}. */
@@ -148,10 +150,10 @@ class ModulesTest {
     }
 
     private static Set<String> needed(String module) {
-        Set<String> api = Source.apiPackages().stream()
+        Set<String> api = MainSourceFile.apiPackages().stream()
                 .map(folder -> folder.replace('/', '.'))
                 .collect(Collectors.toSet());
-        Stream<String> used = Source.ALL.stream()
+        Stream<String> used = MainSourceFile.ALL.stream()
                 .filter(user -> !user.module().equals(module))
                 .flatMap(user -> IMPORT.matcher(user.text())
                         .results()

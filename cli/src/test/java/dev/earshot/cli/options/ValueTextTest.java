@@ -7,7 +7,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
+import dev.earshot.specs.values.ComparatorRegistry;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ class ValueTextTest {
             Integer none) {}
 
     private static Object parsed(String text, Class<?> type) {
-        return ValueText.parse(text, ValueType.of(type), 2, Comparators.STANDARD, "it");
+        return ValueText.parse(text, ValueType.of(type), 2, ComparatorRegistry.STANDARD, "it");
     }
 
     @Test

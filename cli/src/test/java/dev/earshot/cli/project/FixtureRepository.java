@@ -61,7 +61,7 @@ public final class FixtureRepository {
 
     /** The version of this Earshot. */
     public static String version() {
-        return Templates.version();
+        return ProjectTemplates.version();
     }
 
     /** The path of a file in a repository. */

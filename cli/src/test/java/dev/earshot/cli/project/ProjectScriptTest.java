@@ -29,8 +29,8 @@ class ProjectScriptTest {
     @BeforeEach
     void make_a_project() throws IOException {
         project = folder.resolve("my votes");
-        Transaction files = new Transaction(folder);
-        files.writeScript("my votes/earshot", Templates.text("earshot.sh"));
+        FileTransaction files = new FileTransaction(folder);
+        files.writeScript("my votes/earshot", ProjectTemplates.text("earshot.sh"));
         LauncherFiles.of(BuildTool.MAVEN).forEach((file, text) -> files.write("my votes/.earshot/" + file, text));
         files.write("my votes/.earshot/repository/a jar", "");
         files.write("my votes/core/src/main/java/Vote.java", "");

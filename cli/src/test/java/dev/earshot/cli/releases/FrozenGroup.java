@@ -60,11 +60,11 @@ enum FrozenGroup {
 
     /** Unpacks its folder, with the journals of this format. */
     Path unpack(int format, Path into) throws IOException {
-        return unpack(format == 1 ? Release.SECOND : Release.THIRD, into);
+        return unpack(format == 1 ? FrozenRelease.SECOND : FrozenRelease.THIRD, into);
     }
 
     /** Unpacks its folder, with the journals of this release. */
-    Path unpack(Release release, Path into) throws IOException {
+    Path unpack(FrozenRelease release, Path into) throws IOException {
         return release.unpack("journals.zip", groupName(), into);
     }
 

@@ -47,13 +47,13 @@ class FrozenGroupsTest {
 
     @Test
     void group_files_are_read() {
-        GroupConfig demo = GroupConfig.read(Release.SECOND.file("group.conf"));
-        GroupConfig compose = GroupConfig.read(Release.SECOND.file("compose.conf"));
+        GroupConfig demo = GroupConfig.read(FrozenRelease.SECOND.file("group.conf"));
+        GroupConfig compose = GroupConfig.read(FrozenRelease.SECOND.file("compose.conf"));
 
         assertThat(demo.name()).isEqualTo("demo");
         assertThat(demo.code().protocol()).contains("LastVoting");
         assertThat(demo.members()).extracting(Endpoint::clientPort).containsExactly(7200, 7201, 7202);
-        assertThat(demo.journal()).contains(Release.SECOND.file("journal"));
+        assertThat(demo.journal()).contains(FrozenRelease.SECOND.file("journal"));
         assertThat(demo.keys()).isPresent();
         assertThat(compose.members()).extracting(Endpoint::host).containsExactly("p0", "p1", "p2");
         assertThat(compose.journal()).contains(Path.of("/journal").toAbsolutePath());
@@ -61,9 +61,9 @@ class FrozenGroupsTest {
 
     @Test
     void a_member_answers_with_the_results_in_its_journal() throws Exception {
-        Release.SECOND.copy("journal", folder);
+        FrozenRelease.SECOND.copy("journal", folder);
 
-        try (URLClassLoader loader = Release.loader(Release.SECOND.file("classes.jar"));
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.SECOND.file("classes.jar"));
                 Member<Object, Object> member = Member.ofAny(protocol(loader))
                         .insecure(true)
                         .notices(notice -> {})
@@ -97,9 +97,9 @@ class FrozenGroupsTest {
     @Test
     void frames_are_read_and_written_to_the_same_bytes() throws Exception {
         List<Frame.Part> parts = new ArrayList<>();
-        try (URLClassLoader loader = Release.loader(Release.SECOND.file("classes.jar"))) {
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.SECOND.file("classes.jar"))) {
             Wire wire = new Wire("demo", 3, 1, protocol(loader), Integer.class, false);
-            for (String hex : Files.readAllLines(Release.SECOND.file("frames.hex"))) {
+            for (String hex : Files.readAllLines(FrozenRelease.SECOND.file("frames.hex"))) {
                 Frame frame = wire.read(HexFormat.of().parseHex(hex), (from, token) -> true);
                 ByteWriter out = new ByteWriter();
                 Wire.writeHeader(frame.from(), frame.token(), out);
@@ -123,7 +123,7 @@ class FrozenGroupsTest {
                 .extracting(entry ->
                         entry.name() + " " + CodeIdentity.of(entry.type()).substring(0, 16))
                 .as("a journal opens only with the class files that wrote it, line numbers included")
-                .containsAll(Files.readAllLines(Release.SECOND.file("fingerprints.txt")));
+                .containsAll(Files.readAllLines(FrozenRelease.SECOND.file("fingerprints.txt")));
     }
 
     private static Protocol<?> protocol(ClassLoader loader) throws ClassNotFoundException {

@@ -45,7 +45,7 @@ class FrozenJournalsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
-    void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(Release release)
+    void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(FrozenRelease release)
             throws IOException {
         for (FrozenGroup group : FrozenGroup.values()) {
             Path journals = group.unpack(release, folder);
@@ -57,7 +57,7 @@ class FrozenJournalsTest {
                     position = file.position();
 
                     assertThat(FrozenGroup.contents(file)).isEqualTo(expected);
-                    assertThat(position == 0).isEqualTo(release == Release.SECOND);
+                    assertThat(position == 0).isEqualTo(release == FrozenRelease.SECOND);
                     assertThat(file.remarks())
                             .filteredOn(it -> it.startsWith("has dropped an incomplete write"))
                             .hasSize(group == FrozenGroup.TORN && p == 1 ? 1 : 0);
@@ -76,7 +76,7 @@ class FrozenJournalsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
-    void without_the_coordinator_the_others_decide_what_they_had_voted_for(Release release) throws Exception {
+    void without_the_coordinator_the_others_decide_what_they_had_voted_for(FrozenRelease release) throws Exception {
         Path journals = start(FrozenGroup.VOTES, release, 1, 2);
 
         for (int group = 0; group < 2; group++) {
@@ -97,7 +97,7 @@ class FrozenJournalsTest {
     @Tag("heavy")
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
-    void parameters_waiting_rounds_and_records_resume(Release release) throws Exception {
+    void parameters_waiting_rounds_and_records_resume(FrozenRelease release) throws Exception {
         start(FrozenGroup.PARAMETERS, release, 0, 1, 2);
         assertThat(List.of(decide(0, 1, 9), decide(0, 2, 9), decide(0, 3, 9))).containsOnly(10);
 
@@ -118,7 +118,7 @@ class FrozenJournalsTest {
     @Tag("heavy")
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
-    void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(Release release) throws Exception {
+    void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(FrozenRelease release) throws Exception {
         start(FrozenGroup.REBORN, release, 1, 2);
         assertThat(members.get(2).status().toCompletableFuture().get().floor()).isEqualTo(2);
         assertThat(decide(0, 4, 999)).isEqualTo(10);
@@ -145,7 +145,7 @@ class FrozenJournalsTest {
         return result;
     }
 
-    private Path start(FrozenGroup group, Release release, int... processes) throws IOException {
+    private Path start(FrozenGroup group, FrozenRelease release, int... processes) throws IOException {
         stop();
         Path journals = group.unpack(release, folder);
         GroupConfig config = GroupConfig.read(Files.writeString(

@@ -3,14 +3,14 @@ package dev.earshot.cli.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.cli.log.kv.KeyValueStore;
-import dev.earshot.cli.log.resp.Access;
+import dev.earshot.cli.log.resp.KeyValueService;
+import dev.earshot.cli.log.resp.RawRespClient;
+import dev.earshot.cli.log.resp.RespAccessPolicy;
 import dev.earshot.cli.log.resp.RespServer;
-import dev.earshot.cli.log.resp.Service;
-import dev.earshot.cli.log.resp.Wire;
-import dev.earshot.log.Internals;
 import dev.earshot.log.LocalGroup;
 import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogHost;
+import dev.earshot.log.LogInternals;
 import dev.earshot.log.LogStatus;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
@@ -54,7 +54,7 @@ class FrozenLogsTest {
     Path folder;
 
     /** Unpacks the folders of a group, under the names that a local group gives them. */
-    private Path unpack(Release release, String group) throws IOException {
+    private Path unpack(FrozenRelease release, String group) throws IOException {
         try (ZipFile zip = new ZipFile(release.file("logs.zip").toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
                 if (entry.getName().startsWith(group + "/")) {
@@ -68,12 +68,12 @@ class FrozenLogsTest {
     }
 
     private static List<String> released(String program) throws IOException {
-        return Release.THIRD.returned(program);
+        return FrozenRelease.THIRD.returned(program);
     }
 
     @Test
     void class_files_on_a_local_group_return_what_they_did() throws Exception {
-        assertThat(Release.run(Release.THIRD.file("classes.jar"), "LocalLog", folder))
+        assertThat(FrozenRelease.run(FrozenRelease.THIRD.file("classes.jar"), "LocalLog", folder))
                 .isEqualTo(released("LocalLog"));
     }
 
@@ -84,7 +84,7 @@ class FrozenLogsTest {
                 .map(line -> line.replace("defgh", "defghdefgh"))
                 .toList();
 
-        assertThat(Release.run(Release.THIRD.compiled(), "LocalLog", unpack(Release.THIRD, "thirds")))
+        assertThat(FrozenRelease.run(FrozenRelease.THIRD.compiled(), "LocalLog", unpack(FrozenRelease.THIRD, "thirds")))
                 .isEqualTo(twice)
                 .isNotEqualTo(released("LocalLog"));
     }
@@ -92,14 +92,16 @@ class FrozenLogsTest {
     @Tag("slow")
     @Test
     void class_files_on_a_host_and_its_clients_return_what_they_did() throws Exception {
-        assertThat(Release.run(Release.THIRD.file("classes.jar"), "DeployedLog", Loopback.write(folder, 1, "")))
+        assertThat(FrozenRelease.run(
+                        FrozenRelease.THIRD.file("classes.jar"), "DeployedLog", Loopback.write(folder, 1, "")))
                 .isEqualTo(released("DeployedLog"));
     }
 
     @Test
     void folders_of_a_crash_under_load_have_each_acknowledged_command_once_and_in_order() throws Exception {
-        assertThat(Release.run(Release.FOURTH.file("classes.jar"), "Load", unpack(Release.FOURTH, "load")))
-                .isEqualTo(Release.FOURTH.returned("Load"));
+        assertThat(FrozenRelease.run(
+                        FrozenRelease.FOURTH.file("classes.jar"), "Load", unpack(FrozenRelease.FOURTH, "load")))
+                .isEqualTo(FrozenRelease.FOURTH.returned("Load"));
     }
 
     /** The default protocol wrote store format 1, and the one with mutable fields format 2. */
@@ -107,15 +109,16 @@ class FrozenLogsTest {
     @ParameterizedTest
     @ValueSource(strings = {"default", "aliased"})
     void folders_with_sessions_and_changes_of_members_have_their_commands_and_roles(String group) throws Exception {
-        assertThat(Release.run(Release.SEVENTH.file("classes.jar"), "Membership", unpack(Release.SEVENTH, group)))
-                .isEqualTo(Release.SEVENTH.returned("Membership"));
+        assertThat(FrozenRelease.run(
+                        FrozenRelease.SEVENTH.file("classes.jar"), "Membership", unpack(FrozenRelease.SEVENTH, group)))
+                .isEqualTo(FrozenRelease.SEVENTH.returned("Membership"));
     }
 
     /** p0 was removed, p1 was stopped before the last two writes, and the others were killed. */
     @Tag("medium")
     @Test
     void the_folders_of_a_key_value_store_have_its_keys_deadlines_and_members() throws IOException {
-        LogHost.Builder builder = quiet(unpack(Release.THIRD, "kv"));
+        LogHost.Builder builder = quiet(unpack(FrozenRelease.THIRD, "kv"));
         try (LocalGroup group = builder.local(4)) {
             List<KeyValueStore> stores =
                     List.of(new KeyValueStore(), new KeyValueStore(), new KeyValueStore(), new KeyValueStore());
@@ -153,7 +156,7 @@ class FrozenLogsTest {
     @Tag("medium")
     @Test
     void folders_of_level_2_have_their_level_keys_and_deadlines() throws IOException {
-        Path folders = unpack(Release.SIXTH, "kv");
+        Path folders = unpack(FrozenRelease.SIXTH, "kv");
         for (int p = 0; p < 3; p++) {
             assertThat(LogAdmin.check(folders.resolve("p" + p)).isSound()).isTrue();
         }
@@ -167,7 +170,7 @@ class FrozenLogsTest {
                         .as("at p%d", p)
                         .containsExactly(
                                 "*7 $1 1 $2 34 $1 4 $3 bob $-1 $-1 $-1", ":5", ":-1", ":6000000000000", ":" + (3 + p));
-                assertThat(Internals.level(logs.get(p))).isGreaterThanOrEqualTo(2);
+                assertThat(LogInternals.level(logs.get(p))).isGreaterThanOrEqualTo(2);
             }
         }
     }
@@ -176,7 +179,7 @@ class FrozenLogsTest {
     @Tag("medium")
     @Test
     void a_backup_is_restored_with_its_keys_and_deadlines() throws IOException {
-        Path backup = Release.SIXTH.file("kv.backup");
+        Path backup = FrozenRelease.SIXTH.file("kv.backup");
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 1, ""));
         LogHost.Builder builder = quiet(folder.resolve("restored"));
 
@@ -201,10 +204,13 @@ class FrozenLogsTest {
 
     private static List<String> replies(ReplicatedLog<KeyValueStore> log, KeyValueStore store, String... requests)
             throws IOException {
-        Service service = new Service(log, store, Read.LINEARIZABLE, LATER, () -> 0, () -> true, true, Long.MAX_VALUE);
-        Access access = new Access(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, null);
+        KeyValueService service =
+                new KeyValueService(log, store, Read.LINEARIZABLE, LATER, () -> 0, () -> true, true, Long.MAX_VALUE);
+        RespAccessPolicy access =
+                new RespAccessPolicy(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, null);
         try (RespServer server = new RespServer(service, access);
-                Wire wire = new Wire(Integer.parseInt(server.address().replaceFirst(".*:", "")))) {
+                RawRespClient wire =
+                        new RawRespClient(Integer.parseInt(server.address().replaceFirst(".*:", "")))) {
             List<String> replies = new ArrayList<>();
             // one at a time, since a read in a pipeline with a write counts from the log's time
             for (String request : requests) {
@@ -220,10 +226,10 @@ class FrozenLogsTest {
     void an_experiment_on_a_compiled_protocol_has_the_columns_and_rows_that_it_had() throws IOException {
         String arguments = "log experiment library.Thirds --n 4 --runs 2 --duration 200ms --crash-leader 100ms"
                 + " --timeout 20ms --csv runs.csv --classpath classes.jar";
-        Release.THIRD.copy("classes.jar", folder);
-        List<String> frozen = Files.readAllLines(Release.THIRD.file("log-experiment.csv"));
+        FrozenRelease.THIRD.copy("classes.jar", folder);
+        List<String> frozen = Files.readAllLines(FrozenRelease.THIRD.file("log-experiment.csv"));
 
-        Answered ran = Answered.in(folder, (Object[]) arguments.split(" "));
+        CommandResult ran = CommandResult.in(folder, (Object[]) arguments.split(" "));
 
         assertThat(ran.exit()).as(ran.err()).isZero();
         List<String> lines = Files.readAllLines(folder.resolve("runs.csv"));

@@ -30,50 +30,50 @@ class FrozenProgramsTest {
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(to = "THIRD")
-    void a_program_on_the_library_compiles_and_returns_what_it_did(Release release) throws Exception {
+    void a_program_on_the_library_compiles_and_returns_what_it_did(FrozenRelease release) throws Exception {
         assertReturnsWhatItDid(release, release.compiled());
     }
 
     @ParameterizedTest
     @EnumSource(from = "SECOND", to = "THIRD")
-    void class_files_run_without_being_compiled_again(Release release) throws Exception {
+    void class_files_run_without_being_compiled_again(FrozenRelease release) throws Exception {
         assertReturnsWhatItDid(release, release.file("classes.jar"));
     }
 
     @Tag("slow")
     @Test
     void class_files_with_a_lemma_and_guided_proofs_are_proved() throws Exception {
-        try (URLClassLoader loader = Release.loader(Release.THIRD.file("classes.jar"))) {
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.THIRD.file("classes.jar"))) {
             assertThat(loader.loadClass("library.Calls").getMethod("verify").invoke(null))
-                    .isEqualTo(Files.readAllLines(Release.THIRD.file("sources/library/verify.txt")));
+                    .isEqualTo(Files.readAllLines(FrozenRelease.THIRD.file("sources/library/verify.txt")));
         }
     }
 
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"FOURTH, Advised", "FIFTH, Tiers"})
-    void a_program_that_picks_its_tiers_returns_what_it_did(Release release, String name) throws Exception {
+    void a_program_that_picks_its_tiers_returns_what_it_did(FrozenRelease release, String name) throws Exception {
         assertBothReturnWhatTheyDid(release, name);
     }
 
     @Tag("medium")
     @Test
     void a_program_on_sequences_synchronisers_and_policies_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(Release.SIXTH, "Pacing");
+        assertBothReturnWhatTheyDid(FrozenRelease.SIXTH, "Pacing");
     }
 
     @Tag("slow")
     @Test
     void a_program_that_infers_invariants_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(Release.SIXTH, "Inferring");
+        assertBothReturnWhatTheyDid(FrozenRelease.SIXTH, "Inferring");
     }
 
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"library.Balloted", "sequences.Auction"})
     void class_files_with_ballots_inferred_good_rounds_or_parts_are_proved(String protocol) {
-        Answered ran = Answered.in(
-                folder, "verify", protocol, "--cases", 10, "--classpath", Release.SIXTH.file("classes.jar"));
+        CommandResult ran = CommandResult.in(
+                folder, "verify", protocol, "--cases", 10, "--classpath", FrozenRelease.SIXTH.file("classes.jar"));
 
         assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
     }
@@ -81,58 +81,63 @@ class FrozenProgramsTest {
     @Tag("medium")
     @Test
     void actors_resume_from_the_journals_that_they_left() throws Exception {
-        for (Path classes : List.of(Release.SIXTH.file("classes.jar"), Release.SIXTH.compiled())) {
-            Path journals = Release.SIXTH.unpack("journals.zip", "actors", Files.createTempDirectory(folder, "run"));
+        for (Path classes : List.of(FrozenRelease.SIXTH.file("classes.jar"), FrozenRelease.SIXTH.compiled())) {
+            Path journals =
+                    FrozenRelease.SIXTH.unpack("journals.zip", "actors", Files.createTempDirectory(folder, "run"));
 
-            assertThat(Release.run(classes, "Actors", journals)).isEqualTo(Release.SIXTH.returned("Actors"));
+            assertThat(FrozenRelease.run(classes, "Actors", journals))
+                    .isEqualTo(FrozenRelease.SIXTH.returned("Actors"));
         }
     }
 
     @Tag("medium")
     @Test
     void a_program_that_backs_up_restores_and_recovers_a_log_returns_what_it_did() throws Exception {
-        for (Path classes : List.of(Release.SIXTH.file("classes.jar"), Release.SIXTH.compiled())) {
-            assertThat(Release.run(classes, "Operator", Files.createTempDirectory(folder, "run")))
-                    .isEqualTo(Release.SIXTH.returned("Operator"));
+        for (Path classes : List.of(FrozenRelease.SIXTH.file("classes.jar"), FrozenRelease.SIXTH.compiled())) {
+            assertThat(FrozenRelease.run(classes, "Operator", Files.createTempDirectory(folder, "run")))
+                    .isEqualTo(FrozenRelease.SIXTH.returned("Operator"));
         }
     }
 
     @Tag("medium")
     @Test
     void a_program_on_the_elastic_and_the_default_timeouts_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(Release.SEVENTH, "Stretching");
+        assertBothReturnWhatTheyDid(FrozenRelease.SEVENTH, "Stretching");
     }
 
     @Tag("medium")
     @Test
     void actors_that_share_proposals_stream_what_they_missed_or_name_the_gap() throws Exception {
-        for (Path classes : List.of(Release.SEVENTH.file("classes.jar"), Release.SEVENTH.compiled())) {
-            Path journals = Release.SEVENTH.unpack("journals.zip", "shared", Files.createTempDirectory(folder, "run"));
+        for (Path classes : List.of(FrozenRelease.SEVENTH.file("classes.jar"), FrozenRelease.SEVENTH.compiled())) {
+            Path journals =
+                    FrozenRelease.SEVENTH.unpack("journals.zip", "shared", Files.createTempDirectory(folder, "run"));
 
-            assertThat(Release.run(classes, "Streaming", journals)).isEqualTo(Release.SEVENTH.returned("Streaming"));
+            assertThat(FrozenRelease.run(classes, "Streaming", journals))
+                    .isEqualTo(FrozenRelease.SEVENTH.returned("Streaming"));
         }
     }
 
     @Tag("slow")
     @Test
     void a_program_that_tests_all_algorithms_beside_it_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(Release.SEVENTH, "Proving");
+        assertBothReturnWhatTheyDid(FrozenRelease.SEVENTH, "Proving");
     }
 
     @Tag("slow")
     @Test
     void a_program_that_reads_and_saves_lemmas_returns_what_it_did() throws Exception {
-        for (Path classes : List.of(Release.SEVENTH.file("classes.jar"), Release.SEVENTH.compiled())) {
-            Path lemmas = Release.SEVENTH.copy("lemmas", Files.createTempDirectory(folder, "run"));
+        for (Path classes : List.of(FrozenRelease.SEVENTH.file("classes.jar"), FrozenRelease.SEVENTH.compiled())) {
+            Path lemmas = FrozenRelease.SEVENTH.copy("lemmas", Files.createTempDirectory(folder, "run"));
 
-            assertThat(Release.run(classes, "Keeping", lemmas)).isEqualTo(Release.SEVENTH.returned("Keeping"));
+            assertThat(FrozenRelease.run(classes, "Keeping", lemmas))
+                    .isEqualTo(FrozenRelease.SEVENTH.returned("Keeping"));
         }
     }
 
     /** Both the frozen class files and the sources, compiled again. */
-    private static void assertBothReturnWhatTheyDid(Release release, String name) throws Exception {
+    private static void assertBothReturnWhatTheyDid(FrozenRelease release, String name) throws Exception {
         for (Path classes : List.of(release.file("classes.jar"), release.compiled())) {
-            try (URLClassLoader loader = Release.loader(classes)) {
+            try (URLClassLoader loader = FrozenRelease.loader(classes)) {
                 Callable<?> program = (Callable<?>)
                         loader.loadClass("library." + name).getConstructor().newInstance();
 
@@ -141,8 +146,8 @@ class FrozenProgramsTest {
         }
     }
 
-    private static void assertReturnsWhatItDid(Release release, Path classes) throws Exception {
-        try (URLClassLoader loader = Release.loader(classes)) {
+    private static void assertReturnsWhatItDid(FrozenRelease release, Path classes) throws Exception {
+        try (URLClassLoader loader = FrozenRelease.loader(classes)) {
             Callable<?> program = (Callable<?>)
                     loader.loadClass("library.Calls").getConstructor().newInstance();
 
@@ -153,8 +158,8 @@ class FrozenProgramsTest {
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(to = "THIRD")
-    void a_compiled_timeout_policy_runs_in_an_experiment(Release release) {
-        Answered ran = Answered.in(
+    void a_compiled_timeout_policy_runs_in_an_experiment(FrozenRelease release) {
+        CommandResult ran = CommandResult.in(
                 folder,
                 "experiment",
                 release.file("experiment.yaml"),
@@ -170,8 +175,8 @@ class FrozenProgramsTest {
     @Tag("medium")
     @Test
     void an_invariant_after_a_round_keeps_its_round_and_the_line_of_its_author() throws Exception {
-        List<String> source = Files.readAllLines(Release.FIRST.file("sources/copied/BenOr.java"));
-        try (URLClassLoader loader = Release.loader(Release.FIRST.compiled())) {
+        List<String> source = Files.readAllLines(FrozenRelease.FIRST.file("sources/copied/BenOr.java"));
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.FIRST.compiled())) {
             var claim = Protocol.of(loader.loadClass("copied.BenOr"), Map.of()).spec().claims().stream()
                     .filter(it -> it.name().equals("a phase starts without votes"))
                     .findFirst()
@@ -186,7 +191,7 @@ class FrozenProgramsTest {
     @Tag("medium")
     @Test
     void a_broken_protocol_with_claims_on_fields_is_refuted() throws Exception {
-        Answered ran = Answered.in(
+        CommandResult ran = CommandResult.in(
                 folder,
                 "verify",
                 "tutorial.MajorityVote",
@@ -194,7 +199,7 @@ class FrozenProgramsTest {
                 "--cases",
                 20,
                 "--classpath",
-                Release.FIRST.compiled());
+                FrozenRelease.FIRST.compiled());
 
         assertThat(ran.out()).contains("REFUTED  MajorityVote.agreement", "REFUTED  MajorityVote.irrevocability");
         assertThat(ran.exit()).isEqualTo(1);
@@ -203,7 +208,7 @@ class FrozenProgramsTest {
     @Tag("medium")
     @Test
     void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
-        try (URLClassLoader loader = Release.loader(Release.FIRST.compiled())) {
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.FIRST.compiled())) {
             Protocol<?> protocol = Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
             Sequent kept = Obligations.of(
                             Reader.create().read(protocol).orElseThrow().model())
@@ -227,8 +232,8 @@ class FrozenProgramsTest {
     @Tag("medium")
     @Test
     void the_altered_vote_on_integers_is_refuted_where_it_was_and_otherwise_not_refuted() throws Exception {
-        Answered broken = alteredVote(4, 1, 0);
-        Answered sound = alteredVote(3, 0, 0);
+        CommandResult broken = alteredVote(4, 1, 0);
+        CommandResult sound = alteredVote(3, 0, 0);
 
         assertThat(broken.out()).contains("REFUTED  AlteredVote.agreement   n=2, 1 round");
         assertThat(broken.exit()).isEqualTo(1);
@@ -236,8 +241,8 @@ class FrozenProgramsTest {
         assertThat(sound.exit()).isEqualTo(2);
     }
 
-    private Answered alteredVote(int n, int altered, int tolerated) throws Exception {
-        return Answered.in(
+    private CommandResult alteredVote(int n, int altered, int tolerated) throws Exception {
+        return CommandResult.in(
                 folder,
                 "explore",
                 "tutorial.AlteredVote",
@@ -250,7 +255,7 @@ class FrozenProgramsTest {
                 "--claim",
                 "agreement",
                 "--classpath",
-                Release.SECOND.compiled());
+                FrozenRelease.SECOND.compiled());
     }
 
     @Tag("heavy")
@@ -268,7 +273,7 @@ class FrozenProgramsTest {
                 "copied.TwoPhaseCommit"
             })
     void what_the_first_release_proved_is_proved(String protocol) throws Exception {
-        Answered ran = Answered.in(folder, "verify", protocol, "--classpath", Release.FIRST.compiled());
+        CommandResult ran = CommandResult.in(folder, "verify", protocol, "--classpath", FrozenRelease.FIRST.compiled());
 
         assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
     }

@@ -35,13 +35,13 @@ class FrozenProjectsTest {
         "SEVENTH, 0.6.0, project-akka-pom.xml"
     })
     void the_upgrade_of_a_generated_project_changes_only_the_version_in_its_pom(
-            Release release, String version, String name) throws IOException {
+            FrozenRelease release, String version, String name) throws IOException {
         String released = Files.readString(release.file(name));
         Path pom = Files.writeString(folder.resolve("pom.xml"), released);
 
         System.setProperty("earshot.repository", FixtureRepository.shared().toString());
         try {
-            Answered ran = Answered.in(folder, "new", "--upgrade", ".");
+            CommandResult ran = CommandResult.in(folder, "new", "--upgrade", ".");
 
             assertThat(ran.exit()).as(ran.err()).isZero();
         } finally {
@@ -57,8 +57,8 @@ class FrozenProjectsTest {
         "SEVENTH, projects/voting, TwoThirdsVoteTest",
         "SEVENTH, projects/seats, MyLastVotingTest"
     })
-    void the_test_of_a_generated_project_passes(Release release, String sources, String name) throws Throwable {
-        try (URLClassLoader loader = Release.loader(release.compile(sources))) {
+    void the_test_of_a_generated_project_passes(FrozenRelease release, String sources, String name) throws Throwable {
+        try (URLClassLoader loader = FrozenRelease.loader(release.compile(sources))) {
             Class<?> type = loader.loadClass("org.example." + name);
             Method factory = type.getDeclaredMethod("every_claim_is_proved");
             factory.setAccessible(true);
@@ -77,10 +77,10 @@ class FrozenProjectsTest {
     @Tag("slow")
     @Test
     void the_generated_akka_application_passes_its_tests() throws Exception {
-        Path classes = Release.SEVENTH.compile("projects/seats");
-        Release.SEVENTH.copy("projects/seats/application.conf", classes);
+        Path classes = FrozenRelease.SEVENTH.compile("projects/seats");
+        FrozenRelease.SEVENTH.copy("projects/seats/application.conf", classes);
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = Release.loader(classes)) {
+        try (URLClassLoader loader = FrozenRelease.loader(classes)) {
             // Config finds application.conf through this loader
             Thread.currentThread().setContextClassLoader(loader);
             Object test = instanceOf(loader.loadClass("org.example.SeatsTest"));

@@ -41,17 +41,17 @@ class FrozenResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The schemas of 0.3.0 and 0.4.0 allow what those of 0.2.0 do. */
-    private static final Set<Release> WITH_SCHEMAS =
-            EnumSet.of(Release.FIRST, Release.SECOND, Release.THIRD, Release.SIXTH, Release.SEVENTH);
+    private static final Set<FrozenRelease> WITH_SCHEMAS = EnumSet.of(
+            FrozenRelease.FIRST, FrozenRelease.SECOND, FrozenRelease.THIRD, FrozenRelease.SIXTH, FrozenRelease.SEVENTH);
 
     @TempDir
     Path folder;
 
-    private Answered experiment(String out, int repetitions) {
-        return Answered.in(
+    private CommandResult experiment(String out, int repetitions) {
+        return CommandResult.in(
                 folder,
                 "experiment",
-                Release.SECOND.file("experiment.yaml"),
+                FrozenRelease.SECOND.file("experiment.yaml"),
                 "--set",
                 "repetitions=" + repetitions,
                 "--out",
@@ -61,19 +61,19 @@ class FrozenResultsTest {
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(to = "THIRD")
-    void an_experiment_folder_compares_with_itself_and_with_a_new_one(Release release) {
+    void an_experiment_folder_compares_with_itself_and_with_a_new_one(FrozenRelease release) {
         experiment("new", 6);
-        Answered.in(
+        CommandResult.in(
                 folder,
                 "experiment",
-                Release.SECOND.file("experiment.yaml"),
+                FrozenRelease.SECOND.file("experiment.yaml"),
                 "--set=repetitions=6",
                 "--set=rules=0.5",
                 "--set=catch-up=first",
                 "--out=same");
 
         for (Path second : List.of(release.file("experiment"), folder.resolve("same"), folder.resolve("new"))) {
-            Answered ran = Answered.in(folder, "experiment", "compare", release.file("experiment"), second);
+            CommandResult ran = CommandResult.in(folder, "experiment", "compare", release.file("experiment"), second);
 
             assertThat(ran.out()).contains("RESULT settings=2 regressions=0 only_first=0 only_second=0 ");
             // today's rules give other runs, and six of them cannot tell
@@ -83,7 +83,7 @@ class FrozenResultsTest {
 
     @ParameterizedTest
     @EnumSource(to = "THIRD")
-    void the_compared_figures_are_those_of_the_stored_summary(Release release) throws IOException {
+    void the_compared_figures_are_those_of_the_stored_summary(FrozenRelease release) throws IOException {
         JsonNode cell =
                 JSON.readTree(release.file("experiment/summary.json").toFile()).at("/experiment/cells/1");
 
@@ -100,12 +100,12 @@ class FrozenResultsTest {
 
     @Test
     void a_missing_or_repeated_column_is_named() throws IOException {
-        Path runs = Release.FIRST.copy("experiment", folder).resolve("runs.csv");
+        Path runs = FrozenRelease.FIRST.copy("experiment", folder).resolve("runs.csv");
 
         edit(runs, text -> text.replace(",broken\n", ",other\n"));
-        Answered missing = Answered.in(folder, "experiment", "compare", "experiment", "experiment");
+        CommandResult missing = CommandResult.in(folder, "experiment", "compare", "experiment", "experiment");
         edit(runs, text -> text.replace(",other\n", ",decided\n"));
-        Answered twice = Answered.in(folder, "experiment", "compare", "experiment", "experiment");
+        CommandResult twice = CommandResult.in(folder, "experiment", "compare", "experiment", "experiment");
 
         assertThat(missing.err()).endsWith("runs.csv has no column broken; run the experiment again\n");
         assertThat(twice.err()).endsWith("runs.csv has the column decided twice; run the experiment again\n");
@@ -115,14 +115,14 @@ class FrozenResultsTest {
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(from = "SECOND", to = "THIRD")
-    void a_folder_is_continued_to_the_bytes_of_a_new_one(Release release) throws IOException {
+    void a_folder_is_continued_to_the_bytes_of_a_new_one(FrozenRelease release) throws IOException {
         Path old = release.copy("experiment", folder);
 
-        Answered continued = experiment("experiment", 8);
-        Answered.in(
+        CommandResult continued = experiment("experiment", 8);
+        CommandResult.in(
                 folder,
                 "experiment",
-                Release.SECOND.file("experiment.yaml"),
+                FrozenRelease.SECOND.file("experiment.yaml"),
                 "--set=repetitions=8",
                 "--set=catch-up=first",
                 "--set=rules=0.5",
@@ -138,28 +138,28 @@ class FrozenResultsTest {
 
     @Test
     void a_folder_is_not_continued_if_any_of_its_runs_comes_out_differently() throws IOException {
-        Path old = Release.SECOND.copy("experiment", folder);
+        Path old = FrozenRelease.SECOND.copy("experiment", folder);
         // the last figure of the last run
         String changed = edit(old.resolve("runs.csv"), text -> text.replaceFirst(",[^,]*\n\\z", ",7\n"));
 
-        Answered ran = experiment("experiment", 8);
+        CommandResult ran = experiment("experiment", 8);
 
         assertThat(ran.err()).contains("error: run 5 of setting 1 in the folder of results is not what it is");
         assertThat(ran.exit()).isEqualTo(3);
         assertThat(old.resolve("runs.csv")).hasContent(changed);
         assertThat(old.resolve("experiment.txt"))
-                .hasSameBinaryContentAs(Release.SECOND.file("experiment/experiment.txt"));
+                .hasSameBinaryContentAs(FrozenRelease.SECOND.file("experiment/experiment.txt"));
     }
 
     @Test
     void a_folder_of_the_first_release_is_not_continued_and_keeps_its_runs() throws IOException {
-        Path old = Release.FIRST.copy("experiment", folder);
+        Path old = FrozenRelease.FIRST.copy("experiment", folder);
 
-        Answered ran = experiment("experiment", 8);
+        CommandResult ran = experiment("experiment", 8);
 
         assertThat(ran.err()).contains("has runs from before Earshot was changed");
         assertThat(ran.exit()).isEqualTo(3);
-        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(Release.FIRST.file("experiment/runs.csv"));
+        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(FrozenRelease.FIRST.file("experiment/runs.csv"));
     }
 
     @Tag("medium")
@@ -168,7 +168,7 @@ class FrozenResultsTest {
         experiment("new", 100);
         JsonNode summary = JSON.readTree(folder.resolve("new/summary.json").toFile());
 
-        for (Release release : WITH_SCHEMAS) {
+        for (FrozenRelease release : WITH_SCHEMAS) {
             assertThat(problems(opened(release.file("experiment.schema.json")), summary))
                     .isEmpty();
         }
@@ -177,7 +177,7 @@ class FrozenResultsTest {
     @Tag("medium")
     @Test
     void a_report_has_all_that_the_reports_and_schemas_of_the_releases_have() throws IOException {
-        JsonNode report = JSON.readTree(Answered.in(
+        JsonNode report = JSON.readTree(CommandResult.in(
                         folder,
                         "verify",
                         "tutorial.MajorityVote",
@@ -187,12 +187,12 @@ class FrozenResultsTest {
                         "--format",
                         "json",
                         "--classpath",
-                        Release.SECOND.compiled())
+                        FrozenRelease.SECOND.compiled())
                 .out());
 
         assertThat(report.at("/reports/0/validationCases").asInt())
                 .isEqualTo(report.at("/reports/0/validation/random").asInt(-1));
-        for (Release release : WITH_SCHEMAS) {
+        for (FrozenRelease release : WITH_SCHEMAS) {
             JsonNode stored = JSON.readTree(release.file("report.json").toFile());
             assertThat(members(report.at("/reports/0"))).containsAll(members(stored.at("/reports/0")));
             assertThat(problems(opened(release.file("report.schema.json")), report))
@@ -203,11 +203,11 @@ class FrozenResultsTest {
     @Tag("slow")
     @Test
     void the_report_of_an_open_claim_has_all_the_fields_that_it_had() throws Exception {
-        JsonNode stored = JSON.readTree(Release.FOURTH.file("report.json").toFile());
+        JsonNode stored = JSON.readTree(FrozenRelease.FOURTH.file("report.json").toFile());
 
         Report open;
         // the command now proves this claim, and a program still gets the advice
-        try (URLClassLoader loader = Release.loader(Release.FOURTH.file("classes.jar"))) {
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.FOURTH.file("classes.jar"))) {
             open = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
                     .verify(Protocol.of(loader.loadClass("library.Levels"), Map.of("f", 1)), Set.of("never fired"));
         }
@@ -223,9 +223,9 @@ class FrozenResultsTest {
     @Tag("slow")
     @Test
     void the_report_of_a_run_that_throws_has_all_the_fields_that_it_had() throws IOException {
-        JsonNode stored = JSON.readTree(Release.FIFTH.file("report.json").toFile());
+        JsonNode stored = JSON.readTree(FrozenRelease.FIFTH.file("report.json").toFile());
 
-        Answered ran = Answered.in(
+        CommandResult ran = CommandResult.in(
                 folder,
                 "verify",
                 "library.Shares",
@@ -234,7 +234,7 @@ class FrozenResultsTest {
                 "--format",
                 "json",
                 "--classpath",
-                Release.FIFTH.file("classes.jar"));
+                FrozenRelease.FIFTH.file("classes.jar"));
 
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
@@ -245,9 +245,9 @@ class FrozenResultsTest {
     @Test
     void the_report_with_inferred_invariants_has_all_the_fields_that_it_had() throws IOException {
         JsonNode stored =
-                JSON.readTree(Release.SIXTH.file("report-inferred.json").toFile());
+                JSON.readTree(FrozenRelease.SIXTH.file("report-inferred.json").toFile());
 
-        Answered ran = Answered.in(
+        CommandResult ran = CommandResult.in(
                 folder,
                 "verify",
                 "library.Inferring$Bare",
@@ -256,7 +256,7 @@ class FrozenResultsTest {
                 "--format",
                 "json",
                 "--classpath",
-                Release.SIXTH.file("classes.jar"));
+                FrozenRelease.SIXTH.file("classes.jar"));
 
         assertThat(ran.exit()).isZero();
         assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
@@ -267,16 +267,16 @@ class FrozenResultsTest {
     @Test
     void the_report_with_progress_and_a_warning_has_all_the_fields_that_it_had() throws IOException {
         JsonNode stored =
-                JSON.readTree(Release.SEVENTH.file("report-progress.json").toFile());
+                JSON.readTree(FrozenRelease.SEVENTH.file("report-progress.json").toFile());
 
-        Answered ran = Answered.in(
+        CommandResult ran = CommandResult.in(
                 folder,
                 "verify",
                 "library.Eager",
                 "--cases=10",
                 "--format=json",
                 "--classpath",
-                Release.SEVENTH.file("classes.jar"));
+                FrozenRelease.SEVENTH.file("classes.jar"));
 
         assertThat(ran.exit()).isZero();
         assertThat(fields(JSON.readTree(ran.out())))
@@ -300,9 +300,9 @@ class FrozenResultsTest {
         };
 
         Report report;
-        try (URLClassLoader loader = Release.loader(Release.SEVENTH.file("classes.jar"))) {
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.SEVENTH.file("classes.jar"))) {
             report = new Verifier(Options.usual().validating(10), progress, Reader.create())
-                    .withLemmas(Release.SEVENTH.file("lemmas"), false)
+                    .withLemmas(FrozenRelease.SEVENTH.file("lemmas"), false)
                     .verify(Protocol.of(loader.loadClass("tutorial.LeaderVote"), Map.of()));
         }
 
@@ -314,7 +314,7 @@ class FrozenResultsTest {
 
     @ParameterizedTest
     @CsvSource({"SIXTH, lossy", "SEVENTH, overload"})
-    void a_stored_summary_fits_the_schema(Release release, String study) throws IOException {
+    void a_stored_summary_fits_the_schema(FrozenRelease release, String study) throws IOException {
         JsonNode schema =
                 JSON.readTree(Path.of("../docs/formats/experiment.schema.json").toFile());
         JsonNode stored = JSON.readTree(

@@ -75,7 +75,7 @@ class FrozenRoundsTest {
     void a_trace_replays(String name) {
         Path traces = Path.of("src/test/resources/releases/0.5.0/traces").toAbsolutePath();
 
-        Answered ran = Answered.in(folder, "replay", traces.resolve(name + ".itf.json"));
+        CommandResult ran = CommandResult.in(folder, "replay", traces.resolve(name + ".itf.json"));
 
         assertThat(ran.out()).as(ran.err()).contains(" same=true");
         assertThat(ran.exit()).isZero();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.wire.Frame;
-import dev.earshot.runtime.wire.Stamp;
-import dev.earshot.runtime.wire.Trailer;
+import dev.earshot.runtime.wire.HelloTrailer;
+import dev.earshot.runtime.wire.JournalStamp;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.lockstep.Protocol;
 import java.net.URLClassLoader;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * their states is Earshot's own, so these tests fail if the name of an internal class is stored.
  */
 class FrozenStatesTest {
-    private static final Path CLASSES = Release.SEVENTH.file("classes.jar");
+    private static final Path CLASSES = FrozenRelease.SEVENTH.file("classes.jar");
 
     @TempDir
     Path folder;
@@ -38,10 +38,10 @@ class FrozenStatesTest {
     @ValueSource(strings = {"mutable", "sequence", "onestep"})
     void instances_that_were_cut_off_in_each_round_resume_to_the_results_that_their_release_gave(String group)
             throws Exception {
-        Path journals = Release.SEVENTH.unpack("journals.zip", group, folder);
+        Path journals = FrozenRelease.SEVENTH.unpack("journals.zip", group, folder);
 
-        assertThat(Release.run(CLASSES, "Resuming", journals))
-                .isEqualTo(Release.SEVENTH.returned("Resuming").stream()
+        assertThat(FrozenRelease.run(CLASSES, "Resuming", journals))
+                .isEqualTo(FrozenRelease.SEVENTH.returned("Resuming").stream()
                         .filter(line -> line.startsWith(group))
                         .toList());
     }
@@ -50,9 +50,10 @@ class FrozenStatesTest {
     @ValueSource(strings = {"mutable", "sequence", "onestep"})
     void frames_are_written_to_the_same_bytes_and_their_hellos_have_the_identity_of_today(String group)
             throws Exception {
-        Path frames = Release.SEVENTH.unpack("journals.zip", group, folder).resolve("frames.hex");
+        Path frames =
+                FrozenRelease.SEVENTH.unpack("journals.zip", group, folder).resolve("frames.hex");
         List<Frame.Part> parts = new ArrayList<>();
-        try (URLClassLoader loader = Release.loader(CLASSES)) {
+        try (URLClassLoader loader = FrozenRelease.loader(CLASSES)) {
             Protocol<?> protocol = (Protocol<?>) loader.loadClass("library.Resuming")
                     .getMethod("protocol", String.class)
                     .invoke(null, group);
@@ -66,20 +67,20 @@ class FrozenStatesTest {
 
             assertThat(parts).hasAtLeastOneElementOfType(Frame.Messages.class);
             assertThat(parts)
-                    .filteredOn(Trailer.class::isInstance)
-                    .map(part -> withoutClassFiles(((Trailer) part).identity()))
+                    .filteredOn(HelloTrailer.class::isInstance)
+                    .map(part -> withoutClassFiles(((HelloTrailer) part).identity()))
                     .containsOnly(withoutClassFiles(wire.own()));
         }
     }
 
     private static byte[] bytes(Wire wire, Frame frame) {
         ByteWriter out = new ByteWriter();
-        if (frame.parts().get(0) instanceof Stamp stamp) {
+        if (frame.parts().get(0) instanceof JournalStamp stamp) {
             Wire.writeHeader(frame.from(), frame.token(), stamp, out);
         } else {
             Wire.writeHeader(frame.from(), frame.token(), out);
         }
-        frame.parts().stream().filter(part -> !(part instanceof Stamp)).forEach(part -> wire.write(part, out));
+        frame.parts().stream().filter(part -> !(part instanceof JournalStamp)).forEach(part -> wire.write(part, out));
         return out.take();
     }
 

@@ -23,12 +23,12 @@ class FrozenStudiesTest {
     @TempDir
     Path folder;
 
-    private static Path frozen(Release release, String study, String path) {
+    private static Path frozen(FrozenRelease release, String study, String path) {
         return release.file("studies/" + study + "/" + path);
     }
 
-    private Answered extend(Release release, String study) {
-        return Answered.in(
+    private CommandResult extend(FrozenRelease release, String study) {
+        return CommandResult.in(
                 folder,
                 "experiment",
                 frozen(release, study, "experiment.yaml"),
@@ -52,9 +52,9 @@ class FrozenStudiesTest {
     /** The release, the study and its exit code. Under the rules of 0.5.0, the study split decides nothing. */
     static Stream<Arguments> studies() {
         return Stream.of(
-                        Stream.of(Arguments.of(Release.SIXTH, "split", 2)),
+                        Stream.of(Arguments.of(FrozenRelease.SIXTH, "split", 2)),
                         Stream.of("lossy", "adaptive", "synchronous", "models")
-                                .map(study -> Arguments.of(Release.SIXTH, study, 0)),
+                                .map(study -> Arguments.of(FrozenRelease.SIXTH, study, 0)),
                         Stream.of(
                                         "split",
                                         "lossy",
@@ -65,28 +65,28 @@ class FrozenStudiesTest {
                                         "liars",
                                         "own",
                                         "catalogue")
-                                .map(study -> Arguments.of(Release.SEVENTH, study, 0)))
+                                .map(study -> Arguments.of(FrozenRelease.SEVENTH, study, 0)))
                 .flatMap(studies -> studies);
     }
 
     @ParameterizedTest
     @CsvSource({"SIXTH, 2", "SEVENTH, 0"})
-    void a_study_on_uneven_delays_keeps_the_rules_of_its_release(Release release, int exit) throws IOException {
+    void a_study_on_uneven_delays_keeps_the_rules_of_its_release(FrozenRelease release, int exit) throws IOException {
         assertFolderIsExtended(release, "split", exit);
     }
 
     @Tag("medium")
     @ParameterizedTest
     @MethodSource("studies")
-    void a_folder_is_extended_by_the_runs_that_its_release_gave(Release release, String study, int exit)
+    void a_folder_is_extended_by_the_runs_that_its_release_gave(FrozenRelease release, String study, int exit)
             throws IOException {
         assertFolderIsExtended(release, study, exit);
     }
 
-    private void assertFolderIsExtended(Release release, String study, int exit) throws IOException {
+    private void assertFolderIsExtended(FrozenRelease release, String study, int exit) throws IOException {
         release.copy("studies/" + study + "/begun", folder);
 
-        Answered extended = extend(release, study);
+        CommandResult extended = extend(release, study);
 
         assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
         assertHasRuns(frozen(release, study, "extended.csv"));
@@ -95,9 +95,9 @@ class FrozenStudiesTest {
     @Tag("medium")
     @ParameterizedTest
     @MethodSource("studies")
-    void shards_merge_to_a_folder_that_is_extended_likewise(Release release, String study, int exit)
+    void shards_merge_to_a_folder_that_is_extended_likewise(FrozenRelease release, String study, int exit)
             throws IOException {
-        Answered merged = Answered.in(
+        CommandResult merged = CommandResult.in(
                 folder,
                 "merge",
                 frozen(release, study, "shards"),
@@ -108,7 +108,7 @@ class FrozenStudiesTest {
         assertThat(merged.exit()).as(merged.out() + merged.err()).isEqualTo(exit);
         assertHasRuns(frozen(release, study, "begun/runs.csv"));
 
-        Answered extended = extend(release, study);
+        CommandResult extended = extend(release, study);
 
         assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
         assertHasRuns(frozen(release, study, "extended.csv"));
@@ -117,10 +117,10 @@ class FrozenStudiesTest {
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(from = "SIXTH")
-    void a_study_that_was_killed_ends_with_the_runs_that_its_release_gave(Release release) throws IOException {
+    void a_study_that_was_killed_ends_with_the_runs_that_its_release_gave(FrozenRelease release) throws IOException {
         release.copy("studies/interrupted/begun", folder);
 
-        Answered resumed = extend(release, "interrupted");
+        CommandResult resumed = extend(release, "interrupted");
 
         assertThat(resumed.exit()).as(resumed.out() + resumed.err()).isZero();
         assertHasRuns(frozen(release, "interrupted", "extended.csv"));

@@ -26,7 +26,8 @@ class FrozenTracesTest {
     @ValueSource(
             strings = {"OneThirdRule", "Ate", "UniformVoting", "LastVoting", "ShortLastVoting", "BenOr", "FloodMin"})
     void a_trace_with_the_decision_in_two_fields_replays(String protocol) {
-        Answered ran = Answered.in(folder, "replay", Release.FIRST.file("traces/" + protocol + ".itf.json"));
+        CommandResult ran =
+                CommandResult.in(folder, "replay", FrozenRelease.FIRST.file("traces/" + protocol + ".itf.json"));
 
         assertThat(ran.out())
                 .contains(
@@ -37,7 +38,8 @@ class FrozenTracesTest {
 
     @Test
     void a_trace_of_the_commit_protocol_whose_coordinator_decided_later_differs() {
-        Answered ran = Answered.in(folder, "replay", Release.FIRST.file("traces/TwoPhaseCommit.itf.json"));
+        CommandResult ran =
+                CommandResult.in(folder, "replay", FrozenRelease.FIRST.file("traces/TwoPhaseCommit.itf.json"));
 
         assertThat(ran.out()).contains(" same=false", "recorded [vote, outcome, decision]");
         assertThat(ran.exit()).isEqualTo(2);
@@ -61,8 +63,8 @@ class FrozenTracesTest {
         "SEVENTH, simulate-Auction, 0",
         "SEVENTH, simulate-OneStepPaxos, 0"
     })
-    void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
-        Answered ran = Answered.in(
+    void other_traces_replay_without_a_migration(FrozenRelease release, String name, int exit) throws IOException {
+        CommandResult ran = CommandResult.in(
                 folder, "replay", release.file("traces/" + name + ".itf.json"), "--classpath", release.compiled());
 
         assertThat(ran.out()).contains(" same=true").doesNotContain("recorded fields");
@@ -104,14 +106,14 @@ class FrozenTracesTest {
     }
 
     private static ObjectNode oneThirdRule() throws IOException {
-        return (ObjectNode)
-                JSON.readTree(Release.FIRST.file("traces/OneThirdRule.itf.json").toFile());
+        return (ObjectNode) JSON.readTree(
+                FrozenRelease.FIRST.file("traces/OneThirdRule.itf.json").toFile());
     }
 
     private void assertDiffers(ObjectNode trace, String how) throws IOException {
         Files.writeString(folder.resolve("changed.itf.json"), trace.toString());
 
-        Answered ran = Answered.in(folder, "replay", "changed.itf.json");
+        CommandResult ran = CommandResult.in(folder, "replay", "changed.itf.json");
 
         assertThat(ran.out()).contains(" same=false", how);
         assertThat(ran.exit()).isEqualTo(2);
@@ -119,14 +121,14 @@ class FrozenTracesTest {
 
     @Test
     void a_name_without_the_command_finds_the_latest_run_kept_under_it() throws IOException {
-        Path run = Release.SECOND.file("traces/LastVoting.itf.json");
+        Path run = FrozenRelease.SECOND.file("traces/LastVoting.itf.json");
         Files.setLastModifiedTime(Files.copy(run, folder.resolve("verify-A-b.itf.json")), FileTime.fromMillis(1000));
         Files.setLastModifiedTime(Files.copy(run, folder.resolve("sample-A-b.itf.json")), FileTime.fromMillis(9000));
 
-        Answered found = Answered.in(folder, "replay", "A-b.itf.json");
-        Answered missing = Answered.in(folder, "replay", "A-c.itf.json");
+        CommandResult found = CommandResult.in(folder, "replay", "A-b.itf.json");
+        CommandResult missing = CommandResult.in(folder, "replay", "A-c.itf.json");
         Files.copy(run, folder.resolve("A-b.itf.json"));
-        Answered named = Answered.in(folder, "replay", "A-b.itf.json");
+        CommandResult named = CommandResult.in(folder, "replay", "A-b.itf.json");
 
         assertThat(found.err()).isEqualTo("note: there is no 'A-b.itf.json'; 'sample-A-b.itf.json' is taken\n");
         assertThat(found.exit()).isZero();

@@ -27,8 +27,8 @@ class JournalCommandTest {
     @TempDir
     Path folder;
 
-    private Answered journal(Object... arguments) {
-        return Answered.in(
+    private CommandResult journal(Object... arguments) {
+        return CommandResult.in(
                 folder,
                 Stream.concat(Stream.of("journal"), Stream.of(arguments)).toArray());
     }
@@ -43,7 +43,7 @@ class JournalCommandTest {
     void it_shows_owner_position_incarnations_and_instances() throws IOException {
         FrozenGroup.REBORN.unpack(2, folder);
 
-        Answered answer = journal("reborn/p1");
+        CommandResult answer = journal("reborn/p1");
 
         // another compiler adds a note on the class files
         assertThat(answer.out().replaceAll("  note .*\n", "")).isEqualTo("""
@@ -74,7 +74,7 @@ class JournalCommandTest {
             running.read();
 
             for (String place : List.of("journal", ".")) {
-                Answered answer = journal(place);
+                CommandResult answer = journal(place);
 
                 assertThat(answer.out())
                         .contains("torn tail    at offset 14848; a start drops the incomplete write\n")
@@ -91,8 +91,8 @@ class JournalCommandTest {
         for (int format = 1; format <= 2; format++) {
             FrozenGroup.RECORDS.unpack(format, folder);
 
-            Answered without = journal("records/p0");
-            Answered with = journal("records/p0", "--protocol", Auction.class.getName(), "--all");
+            CommandResult without = journal("records/p0");
+            CommandResult with = journal("records/p0", "--protocol", Auction.class.getName(), "--all");
 
             assertThat(without.out()).contains("needs the class Auction").contains(" sound=1 ");
             assertThat(without.out().contains("    3          in round 2\n")).isEqualTo(format == 2);
@@ -130,7 +130,7 @@ class JournalCommandTest {
         for (int format = 1; format <= 2; format++) {
             FrozenGroup.VOTES.unpack(format, folder);
 
-            Answered answer = journal("votes/p0", "--protocol", LastVoting.class.getName());
+            CommandResult answer = journal("votes/p0", "--protocol", LastVoting.class.getName());
 
             assertThat(answer.exit()).isEqualTo(2);
             assertThat(answer.out())
@@ -143,7 +143,7 @@ class JournalCommandTest {
             bytes.putInt(0, (int) sum.getValue());
         });
 
-        Answered later = journal("votes");
+        CommandResult later = journal("votes");
 
         assertThat(later.exit()).isEqualTo(2);
         assertThat(later.out()).contains("has format 4, written by Earshot 0.2.0", " sound=2 misfit=1 ");
@@ -155,7 +155,7 @@ class JournalCommandTest {
             FrozenGroup.VOTES.unpack(format, folder);
             change("votes/p2/journal", bytes -> bytes.put(9000, (byte) ~bytes.get(9000)));
 
-            Answered answer = journal("votes", "--format", "json");
+            CommandResult answer = journal("votes", "--format", "json");
 
             assertThat(answer.exit()).isEqualTo(3);
             assertThat(answer.out()).contains("\"damage\" : 8704", "\"process\" : \"p2\"", "\"damaged\" : 1");
@@ -182,7 +182,7 @@ class JournalCommandTest {
             file.keep();
         }
 
-        Answered answer = journal("torn/p0");
+        CommandResult answer = journal("torn/p0");
 
         assertThat(answer.out()).contains("torn/p0/journal: stale\n", "result a?RESULT ?[2J\n");
         assertThat(answer.err()).startsWith("error: the journal torn/p0/journal went back: p1 has seen more; start");

@@ -3,7 +3,7 @@ package dev.earshot.cli.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.cli.releases.WatchedFiles.Operation;
+import dev.earshot.cli.releases.FaultyFileSystem.Operation;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
@@ -40,7 +40,7 @@ class JournalMigrationTest {
     }
 
     /** A machine that dies before some operation, and knows what was not synced by then. */
-    private final class Machine implements WatchedFiles.Watcher {
+    private final class Machine implements FaultyFileSystem.Watcher {
         private final Predicate<Path> ignoresSync;
         private int operationsLeft;
         private boolean isDataUnsynced;
@@ -73,8 +73,8 @@ class JournalMigrationTest {
         }
     }
 
-    private boolean migrates(String view, WatchedFiles.Watcher watcher) {
-        try (FileDisk disk = new FileDisk(new WatchedFiles(view, watcher).path(folder))) {
+    private boolean migrates(String view, FaultyFileSystem.Watcher watcher) {
+        try (FileDisk disk = new FileDisk(new FaultyFileSystem(view, watcher).path(folder))) {
             return GROUP.open(1, disk).keep();
         } catch (RefusedException e) {
             assertThat(e).hasMessageContaining("the power failed");
@@ -93,7 +93,8 @@ class JournalMigrationTest {
                 done = migrates("posix", machine);
                 machine.lose(loss % 2 == 1, loss >= 2);
 
-                try (FileDisk disk = new FileDisk(new WatchedFiles("posix", (operation, path) -> {}).path(folder))) {
+                try (FileDisk disk =
+                        new FileDisk(new FaultyFileSystem("posix", (operation, path) -> {}).path(folder))) {
                     JournalFile<?> again = GROUP.open(1, disk);
                     assertThat(FrozenGroup.contents(again)).isEqualTo(contents);
                     assertThat(again.position()).as("the position").isBetween(done ? 1L : 0L, 1L);
@@ -121,7 +122,7 @@ class JournalMigrationTest {
     @Test
     void a_refused_start_changes_no_byte() throws IOException {
         List<Operation> seen = new ArrayList<>();
-        Path watched = new WatchedFiles("posix", (operation, path) -> seen.add(operation)).path(folder);
+        Path watched = new FaultyFileSystem("posix", (operation, path) -> seen.add(operation)).path(folder);
         for (FrozenGroup group : List.of(GROUP, FrozenGroup.REBORN)) {
             try (FileDisk disk = new FileDisk(watched)) {
                 assertThatThrownBy(() -> group.open(group == GROUP ? 0 : 1, disk))
@@ -136,7 +137,7 @@ class JournalMigrationTest {
     @Test
     void a_directory_that_cannot_be_opened_is_an_error_only_where_directories_can_be() {
         List<Operation> seen = new ArrayList<>();
-        WatchedFiles.Watcher refusing = (operation, path) -> {
+        FaultyFileSystem.Watcher refusing = (operation, path) -> {
             if (Files.isDirectory(path)) {
                 throw new AccessDeniedException(path.toString());
             }
@@ -145,7 +146,7 @@ class JournalMigrationTest {
 
         assertThat(migrates("dos", refusing)).isTrue();
         assertThat(seen).endsWith(Operation.SYNC, Operation.MOVE, Operation.DELETE, Operation.SYNC);
-        try (FileDisk disk = new FileDisk(new WatchedFiles("dos", refusing).path(root.resolve("new/p0")))) {
+        try (FileDisk disk = new FileDisk(new FaultyFileSystem("dos", refusing).path(root.resolve("new/p0")))) {
             assertThat(GROUP.open(0, disk).keep()).isTrue();
         }
         assertThat(root.resolve("new/p0/journal")).isNotEmptyFile();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.CompiledProtocols;
+import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.verifier.junit.Earshot;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StaleClassFilesTest {
-    private static final Path CLASSES = Release.FIRST.file("classes.jar");
+    private static final Path CLASSES = FrozenRelease.FIRST.file("classes.jar");
     private static final String MESSAGE =
             "class tutorial.MajorityVote was compiled against another version of Earshot or"
                     + " of a class that it uses (java.lang.NoSuchMethodError: 'void dev.earshot.specs.Spec.step(java.lang.String,"
@@ -29,7 +29,7 @@ class StaleClassFilesTest {
 
     @Test
     void the_command_line_says_to_compile_a_protocol_again() {
-        Answered ran = Answered.in(folder, "verify", "tutorial.MajorityVote", "--classpath", CLASSES);
+        CommandResult ran = CommandResult.in(folder, "verify", "tutorial.MajorityVote", "--classpath", CLASSES);
 
         assertThat(ran.err()).isEqualTo("error: " + MESSAGE + "\n");
         assertThat(ran.exit()).isEqualTo(3);
@@ -37,7 +37,7 @@ class StaleClassFilesTest {
 
     @Test
     void junit_says_the_same() throws Exception {
-        try (URLClassLoader loader = Release.loader(CLASSES)) {
+        try (URLClassLoader loader = FrozenRelease.loader(CLASSES)) {
             Class<?> type = loader.loadClass("tutorial.MajorityVote");
 
             assertThatThrownBy(() -> Earshot.obligations(type))
@@ -59,7 +59,7 @@ class StaleClassFilesTest {
         "experiment --set protocol=LastVoting --set repetitions=1 --set timeout=class:stale.InRound"
     })
     void so_it_does_wherever_a_class_file_fails_to_link(String command) {
-        Answered ran = Answered.in(folder, (Object[])
+        CommandResult ran = CommandResult.in(folder, (Object[])
                 (command + " --classpath=" + CLASSES).split(" ", command.split(" ").length + 1));
 
         assertThat(ran.err()).contains("compile it again").doesNotContain("--classpath, too");
@@ -68,8 +68,8 @@ class StaleClassFilesTest {
 
     @Test
     void the_search_of_the_plugin_gives_the_same_advice() throws IOException {
-        try (URLClassLoader loader = Release.loader(CLASSES)) {
-            assertThat(CompiledProtocols.in(List.of(CLASSES), loader, "stale.Left"::equals))
+        try (URLClassLoader loader = FrozenRelease.loader(CLASSES)) {
+            assertThat(ProtocolScanner.in(List.of(CLASSES), loader, "stale.Left"::equals))
                     .singleElement()
                     .asString()
                     .contains("UNLOADABLE", "compile it again");
@@ -81,9 +81,10 @@ class StaleClassFilesTest {
     void a_class_that_is_missing_is_to_be_put_on_the_class_path() throws IOException {
         Path classes = Files.createDirectories(folder.resolve("classes/tutorial"));
         Files.copy(
-                Release.FIRST.compiled().resolve("tutorial/MajorityVote.class"), classes.resolve("MajorityVote.class"));
+                FrozenRelease.FIRST.compiled().resolve("tutorial/MajorityVote.class"),
+                classes.resolve("MajorityVote.class"));
 
-        Answered ran = Answered.in(folder, "verify", "tutorial.MajorityVote", "--classpath", "classes");
+        CommandResult ran = CommandResult.in(folder, "verify", "tutorial.MajorityVote", "--classpath", "classes");
 
         assertThat(ran.err()).contains("--classpath").doesNotContain("compile it again");
         assertThat(ran.exit()).isEqualTo(3);

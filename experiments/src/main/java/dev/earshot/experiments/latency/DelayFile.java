@@ -1,6 +1,6 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.table.Table;
+import dev.earshot.experiments.table.TableReader;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.text.TextFile;
@@ -42,10 +42,10 @@ public final class DelayFile {
      */
     public record Reading(Links links, String summary) {}
 
-    private final Options options;
+    private final DelayFileOptions options;
     private final TextFile file;
 
-    private DelayFile(Options options, TextFile file) {
+    private DelayFile(DelayFileOptions options, TextFile file) {
         this.options = options;
         this.file = file;
     }
@@ -64,7 +64,7 @@ public final class DelayFile {
 
     /** Like {@link #open(String, Path)}; {@code former} reads the file as 0.5.0 did, even where that was wrong. */
     public static DelayFile open(String text, Path directory, boolean former) {
-        Options options = Options.of(text, former);
+        DelayFileOptions options = DelayFileOptions.of(text, former);
         Path path = UserPaths.resolve(directory, options.file());
         if (!Files.exists(path)) {
             throw new IllegalArgumentException(
@@ -85,20 +85,20 @@ public final class DelayFile {
 
     /** Reads the file; the result gives the delays of a group of n. */
     public IntFunction<Reading> read() {
-        List<String> head = Table.head(file, options.skip().orElse(0));
+        List<String> head = TableReader.head(file, options.skip().orElse(0));
         if (head.stream().allMatch(String::isBlank)) {
             throw new IllegalArgumentException(name() + " is empty");
         }
-        boolean ping = PingOutput.is(head);
+        boolean ping = PingOutputReader.is(head);
         if (options.isMatrix() && ping) {
             throw new IllegalArgumentException(name() + " is the output of ping or fping; read it with measured(…)");
         } else if (options.isMatrix()) {
-            return new LinkDelays(MatrixReader.read(options.table(file, head), options), options)::of;
+            return new LinkDelays(DelayMatrixReader.read(options.table(file, head), options), options)::of;
         } else if (!ping && options.host().isPresent()) {
             throw new IllegalArgumentException(
                     "the option 'host' is for the output of ping and fping, and " + name() + " is a table");
         }
-        Reading all = ping ? PingOutput.read(file, options) : ListReader.read(file, head, options);
+        Reading all = ping ? PingOutputReader.read(file, options) : DelayListReader.read(file, head, options);
         return n -> all;
     }
 

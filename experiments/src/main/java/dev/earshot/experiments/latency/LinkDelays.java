@@ -1,7 +1,7 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.latency.Options.Direction;
-import dev.earshot.experiments.table.Numbers;
+import dev.earshot.experiments.latency.DelayFileOptions.Direction;
+import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.notation.Nearest;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Puts the processes of a group at the places of a matrix. */
-record LinkDelays(Matrix matrix, Options options) {
+record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
     /** The delays among the first n of the places that the option names, or else of those in the file. */
     DelayFile.Reading of(int n) {
         List<Integer> chosen = options.places()
@@ -26,10 +26,11 @@ record LinkDelays(Matrix matrix, Options options) {
         if (chosen.size() < n) {
             throw new IllegalArgumentException(
                     (options.places().isPresent() ? "the option names " : options.file() + " has ")
-                            + Names.count(chosen.size(), "place") + " for " + n
+                            + LabelMatcher.count(chosen.size(), "place") + " for " + n
                             + " processes; the option 'places' takes one for each process, and may repeat a place");
         }
-        Scale scale = new Scale(options, matrix.numbers(), matrix.unit(), matrix.heading(), Direction.ONE_WAY);
+        DelayConverter scale =
+                new DelayConverter(options, matrix.numbers(), matrix.unit(), matrix.heading(), Direction.ONE_WAY);
         Map<List<Integer>, long[]> samples = new LinkedHashMap<>();
         double sigma = options.sigma();
         Delay[][] delays = new Delay[n][n];
@@ -57,21 +58,21 @@ record LinkDelays(Matrix matrix, Options options) {
                 .map(link -> name(link.get(0)) + " to " + name(link.get(1)))
                 .toList();
         return (most > 1 ? "; each link draws from its samples, up to " + most : "")
-                + (zero.isEmpty() ? "" : "; the delay is zero, perhaps unmeasured, from " + Names.list(zero));
+                + (zero.isEmpty() ? "" : "; the delay is zero, perhaps unmeasured, from " + LabelMatcher.list(zero));
     }
 
-    private long[] nanos(int from, int to, Scale scale) {
-        Matrix.Cell cell = matrix.cells().between(from, to);
-        if (Numbers.isMissing(cell.text()) && matrix.isMirrored()) {
+    private long[] nanos(int from, int to, DelayConverter scale) {
+        DelayMatrix.Cell cell = matrix.cells().between(from, to);
+        if (CellNumberParser.isMissing(cell.text()) && matrix.isMirrored()) {
             cell = matrix.cells().between(to, from);
         }
-        if (Numbers.isMissing(cell.text())) {
+        if (CellNumberParser.isMissing(cell.text())) {
             throw new IllegalArgumentException(options.file() + (cell.line() > 0 ? ":" + cell.line() : "")
                     + " has no delay from " + name(from) + " to " + name(to)
                     + "; fill it in, or choose other places with the option 'places'");
         }
         LongStream.Builder nanos = LongStream.builder();
-        for (Matrix.Cell each = cell; each != null; each = each.previous()) {
+        for (DelayMatrix.Cell each = cell; each != null; each = each.previous()) {
             nanos.add(scale.nanos(each.text(), options.file(), each.line()));
         }
         return nanos.build().toArray();
@@ -89,40 +90,43 @@ record LinkDelays(Matrix matrix, Options options) {
         return sigma == 0 ? random -> nanos : Delay.logNormal(Duration.ofNanos(nanos), sigma);
     }
 
-    private String summary(List<Integer> used, Scale scale) {
+    private String summary(List<Integer> used, DelayConverter scale) {
         int size = matrix.places().size();
         return used.size() + " × " + used.size()
                 + (used.size() == size ? "" : " of " + size + " × " + size)
                 + (matrix.isMirrored() ? ", mirrored" : "") + ", " + scale.summary()
                 + (matrix.isNamed() || options.places().isPresent()
-                        ? ", at " + Names.list(used.stream().map(this::name).toList())
+                        ? ", at "
+                                + LabelMatcher.list(
+                                        used.stream().map(this::name).toList())
                         : "")
                 + scale.hint();
     }
 
     private String name(int place) {
-        return Numbers.shorten(matrix.places().get(place));
+        return CellNumberParser.shorten(matrix.places().get(place));
     }
 
     /** Names may have blanks, so the longest name that fits is taken; a bar always ends one. */
     private List<Integer> find(String text) {
-        List<String> keys = matrix.places().stream().map(Names::key).toList();
+        List<String> keys = matrix.places().stream().map(LabelMatcher::key).toList();
         Map<String, Integer> indices = byParts();
         IntStream.range(0, keys.size()).forEach(place -> indices.put(keys.get(place), place));
         List<Integer> found = new ArrayList<>();
         for (String part : text.split("\\||\"", -1)) {
-            List<String> words =
-                    Names.key(part).isEmpty() ? List.of() : List.of(part.strip().split("[\\s,;]+"));
+            List<String> words = LabelMatcher.key(part).isEmpty()
+                    ? List.of()
+                    : List.of(part.strip().split("[\\s,;]+"));
             int from = 0;
             while (from < words.size()) {
                 int to = Math.min(words.size(), from + 12);
-                while (to > from && !indices.containsKey(Names.key(String.join(" ", words.subList(from, to))))) {
+                while (to > from && !indices.containsKey(LabelMatcher.key(String.join(" ", words.subList(from, to))))) {
                     to--;
                 }
                 if (to == from) {
                     throw unknown(words.get(from));
                 }
-                String key = Names.key(String.join(" ", words.subList(from, to)));
+                String key = LabelMatcher.key(String.join(" ", words.subList(from, to)));
                 if (keys.indexOf(key) != keys.lastIndexOf(key)) {
                     throw new IllegalArgumentException(
                             options.file() + " has several places named " + name(keys.indexOf(key)) + "; rename them");
@@ -139,7 +143,7 @@ record LinkDelays(Matrix matrix, Options options) {
         Map<String, Integer> parts = new HashMap<>();
         for (int place = 0; place < matrix.places().size(); place++) {
             for (String part : matrix.places().get(place).split("[()]", -1)) {
-                parts.merge(Names.key(part), place, (one, other) -> one.equals(other) ? one : -1);
+                parts.merge(LabelMatcher.key(part), place, (one, other) -> one.equals(other) ? one : -1);
             }
         }
         parts.remove("");
@@ -150,7 +154,8 @@ record LinkDelays(Matrix matrix, Options options) {
     private IllegalArgumentException unknown(String word) {
         return new IllegalArgumentException(options.file() + " has no place '" + word + "'"
                 + Nearest.question(
-                        word, matrix.places().stream().map(Numbers::shorten).toList())
-                + "; its places are " + Names.list(matrix.places()));
+                        word,
+                        matrix.places().stream().map(CellNumberParser::shorten).toList())
+                + "; its places are " + LabelMatcher.list(matrix.places()));
     }
 }

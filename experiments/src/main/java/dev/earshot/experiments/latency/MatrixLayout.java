@@ -1,10 +1,10 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.table.Numbers;
-import dev.earshot.experiments.table.Row;
-import dev.earshot.experiments.table.Separator;
-import dev.earshot.experiments.table.Table;
-import dev.earshot.runtime.notation.Spelling;
+import dev.earshot.experiments.table.CellNumberParser;
+import dev.earshot.experiments.table.CellSeparator;
+import dev.earshot.experiments.table.TableReader;
+import dev.earshot.experiments.table.TableRow;
+import dev.earshot.runtime.notation.QuantityNormaliser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,20 +18,20 @@ final class MatrixLayout {
     /** So many cells of a row tell what kind of row it is. */
     private static final int TELLING = 100;
 
-    private final Table table;
-    private final Options options;
+    private final TableReader table;
+    private final DelayFileOptions options;
     private final List<String> head;
-    private final List<Row> rows = new ArrayList<>();
+    private final List<TableRow> rows = new ArrayList<>();
     private final List<String> labels = new ArrayList<>();
-    private List<Row> above = List.of();
-    private final List<Row> notes = new ArrayList<>();
+    private List<TableRow> above = List.of();
+    private final List<TableRow> notes = new ArrayList<>();
     private List<String> header = List.of();
     private int width;
 
-    MatrixLayout(Table table, Options options) {
+    MatrixLayout(TableReader table, DelayFileOptions options) {
         this.table = table;
         this.options = options;
-        this.head = Table.head(table.file(), 0);
+        this.head = TableReader.head(table.file(), 0);
         split(withoutBorder(table.rows()));
         if (hasZeroDiagonal()) {
             width = rows.get(0).width();
@@ -42,7 +42,7 @@ final class MatrixLayout {
     }
 
     /** The rows of delays, without their labels. */
-    List<Row> rows() {
+    List<TableRow> rows() {
         return rows;
     }
 
@@ -67,17 +67,17 @@ final class MatrixLayout {
         if (names.size() < width || (isBlanks() && names.size() > width + corner)) {
             return List.of();
         }
-        List<String> keys = labels.stream().map(Names::key).toList();
+        List<String> keys = labels.stream().map(LabelMatcher::key).toList();
         int start = Math.min(corner, names.size() - width);
         for (int i = Math.min(names.size() - width, 4); i >= 0; i--) {
-            start = keys.contains(Names.key(names.get(i))) ? i : start;
+            start = keys.contains(LabelMatcher.key(names.get(i))) ? i : start;
         }
         return names.subList(start, start + width);
     }
 
     /** The text of all rows above the delays. */
     String heading() {
-        return Stream.concat(above.stream().map(Row::cells), Stream.of(header))
+        return Stream.concat(above.stream().map(TableRow::cells), Stream.of(header))
                 .map(cells -> String.join(" / ", cells))
                 .map(line -> isBlanks() ? line.replace(" / ", " ") : line)
                 .collect(Collectors.joining(" / "));
@@ -88,13 +88,13 @@ final class MatrixLayout {
         // one place may be "Virginia (us)"
         List<String> names = names();
         boolean arePlaces = !isBlanks()
-                && names.stream().anyMatch(name -> Unit.inTitle(name).isEmpty());
+                && names.stream().anyMatch(name -> DelayUnit.inTitle(name).isEmpty());
         String text = heading();
         for (String name : arePlaces ? names : List.<String>of()) {
-            text = Unit.inTitle(name).isPresent() ? text.replace(name, "") : text;
+            text = DelayUnit.inTitle(name).isPresent() ? text.replace(name, "") : text;
         }
-        return Unit.inTitle(text)
-                .or(() -> Unit.inColumnName(corner()))
+        return DelayUnit.inTitle(text)
+                .or(() -> DelayUnit.inColumnName(corner()))
                 .or(() -> above.stream()
                         .limit(TELLING)
                         .filter(row -> !header.isEmpty() && !row.cells().equals(header) && row.width() >= width)
@@ -102,10 +102,10 @@ final class MatrixLayout {
                                 .distinct()
                                 .toList())
                         .filter(cells -> cells.size() == 1)
-                        .flatMap(cells -> Spelling.unit(cells.get(0)).stream())
+                        .flatMap(cells -> QuantityNormaliser.unit(cells.get(0)).stream())
                         .findFirst())
                 .or(() -> notes.stream()
-                        .flatMap(row -> Unit.inTitle(String.join(" ", row.cells())).stream())
+                        .flatMap(row -> DelayUnit.inTitle(String.join(" ", row.cells())).stream())
                         .findFirst());
     }
 
@@ -120,12 +120,13 @@ final class MatrixLayout {
                 && IntStream.range(0, rows.size())
                         .allMatch(i -> rows.get(i).width() == columns
                                 && (i < columns
-                                        ? Numbers.estimate(rows.get(i).cell(i)) == 0
-                                        : rows.get(i).cells().stream().allMatch(cell -> Numbers.estimate(cell) > 0))
-                                && rows.get(i).cells().stream().allMatch(Numbers::isNumber)
+                                        ? CellNumberParser.estimate(rows.get(i).cell(i)) == 0
+                                        : rows.get(i).cells().stream()
+                                                .allMatch(cell -> CellNumberParser.estimate(cell) > 0))
+                                && rows.get(i).cells().stream().allMatch(CellNumberParser::isNumber)
                                 && rows.get(i).cells().stream()
                                                 .limit(rows.size())
-                                                .filter(cell -> Numbers.estimate(cell) == 0)
+                                                .filter(cell -> CellNumberParser.estimate(cell) == 0)
                                                 .count()
                                         <= 1);
     }
@@ -136,21 +137,21 @@ final class MatrixLayout {
     }
 
     private boolean isBlanks() {
-        return table.separator() == Separator.BLANKS;
+        return table.separator() == CellSeparator.BLANKS;
     }
 
     /** Drops the empty cell before the first bar of a Markdown table. */
-    private List<Row> withoutBorder(List<Row> all) {
-        boolean bordered =
-                table.separator() == Separator.BAR && head.stream().anyMatch(line -> line.matches(" *\\|[ :]*---.*"));
+    private List<TableRow> withoutBorder(List<TableRow> all) {
+        boolean bordered = table.separator() == CellSeparator.BAR
+                && head.stream().anyMatch(line -> line.matches(" *\\|[ :]*---.*"));
         return all.stream()
                 .map(row -> bordered && row.cell(0).isEmpty()
-                        ? new Row(row.line(), row.cells().subList(1, row.width()))
+                        ? new TableRow(row.line(), row.cells().subList(1, row.width()))
                         : row)
                 .toList();
     }
 
-    private void split(List<Row> all) {
+    private void split(List<TableRow> all) {
         int first = (int) all.stream().takeWhile(row -> !hasDelays(row)).count();
         if (first == all.size()) {
             first = (int) all.stream().takeWhile(row -> numbers(row) == 0).count();
@@ -174,60 +175,64 @@ final class MatrixLayout {
         }
     }
 
-    private static long numbers(Row row) {
+    private static long numbers(TableRow row) {
         return row.isComment()
                 ? 0
-                : row.cells().stream().filter(Numbers::isNumber).limit(TELLING).count();
+                : row.cells().stream()
+                        .filter(CellNumberParser::isNumber)
+                        .limit(TELLING)
+                        .count();
     }
 
     /** Two numbers or more, and fewer words among them than a title has. */
-    private boolean hasDelays(Row row) {
+    private boolean hasDelays(TableRow row) {
         long words = row.cells().stream()
                 .limit(TELLING)
-                .dropWhile(cell -> !Numbers.isNumber(cell))
-                .filter(Numbers::isText)
+                .dropWhile(cell -> !CellNumberParser.isNumber(cell))
+                .filter(CellNumberParser::isText)
                 .count();
         return numbers(row) >= 2 && (isBlanks() ? 2 * words : words) < numbers(row);
     }
 
-    private static boolean isHeader(Row row, Row delays) {
+    private static boolean isHeader(TableRow row, TableRow delays) {
         return row.width() >= Math.max(2, numbers(delays))
-                && row.cells().stream().skip(1).noneMatch(Numbers::isNumber)
+                && row.cells().stream().skip(1).noneMatch(CellNumberParser::isNumber)
                 && row.cells().stream()
                         .skip(1)
-                        .anyMatch(cell -> Numbers.isText(cell) && Unit.of(cell).isEmpty());
+                        .anyMatch(cell -> CellNumberParser.isText(cell)
+                                && DelayUnit.of(cell).isEmpty());
     }
 
     /** A row with fewer than two numbers right above one that ends or has a gap where a triangle or a diagonal has. */
-    private static boolean isTipOfTriangle(Row row, Row next) {
+    private static boolean isTipOfTriangle(TableRow row, TableRow next) {
         int label = isWord(next.cell(0)) && isWord(row.cell(0)) ? 1 : 0;
         return !row.isComment()
                 && row.line() + 1 == next.line()
-                && (label == 1 || !(Numbers.isText(row.cell(0)) || Numbers.isText(next.cell(0))))
-                && row.cells().stream().skip(1).noneMatch(Numbers::isText)
-                && next.cells().stream().skip(label + 2L).allMatch(Numbers::isMissing)
+                && (label == 1 || !(CellNumberParser.isText(row.cell(0)) || CellNumberParser.isText(next.cell(0))))
+                && row.cells().stream().skip(1).noneMatch(CellNumberParser::isText)
+                && next.cells().stream().skip(label + 2L).allMatch(CellNumberParser::isMissing)
                 && numbers(row) < numbers(next);
     }
 
     private static boolean isWord(String cell) {
-        return Numbers.isText(cell) || cell.matches("\\p{L}+");
+        return CellNumberParser.isText(cell) || cell.matches("\\p{L}+");
     }
 
     /** A word such as x or NA marks a missing delay, unless the header names a place so. */
     private boolean isName(String cell) {
-        return Numbers.isText(cell) || (isWord(cell) && header.contains(cell));
+        return CellNumberParser.isText(cell) || (isWord(cell) && header.contains(cell));
     }
 
     /** Words below the table. A label alone is the last row of an upper triangle if the row before has one number. */
-    private boolean isNote(Row row, Row before) {
+    private boolean isNote(TableRow row, TableRow before) {
         return !hasDelays(row)
-                && Numbers.isText(row.cell(0))
-                && (row.width() == 1 ? numbers(before) != 1 : Numbers.isText(row.cell(1)));
+                && CellNumberParser.isText(row.cell(0))
+                && (row.width() == 1 ? numbers(before) != 1 : CellNumberParser.isText(row.cell(1)));
     }
 
     /** A header of numbers: a count above a body that has one row too many, or the row labels again. */
     private void takeNumericHeader() {
-        Row first = rows.get(0);
+        TableRow first = rows.get(0);
         if (rows.size() < 2 || first.width() < 2) {
             return;
         }
@@ -235,7 +240,7 @@ final class MatrixLayout {
         List<String> firstColumn = column(0).subList(1, rows.size());
         boolean repeated = afterCorner.equals(firstColumn);
         boolean isHeader;
-        if (Numbers.isNumber(first.cell(0))) {
+        if (CellNumberParser.isNumber(first.cell(0))) {
             isHeader = rows.size() == first.width() + 1 && isCount(first.cells());
             if (repeated && isCount(afterCorner) && options.skip().isEmpty() && isFarFromALine()) {
                 throw new IllegalArgumentException(table.where(first) + " and the first column can be delays or number"
@@ -244,9 +249,10 @@ final class MatrixLayout {
         } else {
             // a symmetric matrix with an empty diagonal repeats its first column too
             boolean ids = repeated
-                    && (Numbers.isText(first.cell(0))
-                            || Numbers.isNumber(rows.get(1).cell(1)));
-            boolean labelled = isCount(firstColumn) || (header.isEmpty() && Numbers.isText(firstColumn.get(0)));
+                    && (CellNumberParser.isText(first.cell(0))
+                            || CellNumberParser.isNumber(rows.get(1).cell(1)));
+            boolean labelled =
+                    isCount(firstColumn) || (header.isEmpty() && CellNumberParser.isText(firstColumn.get(0)));
             isHeader = rows.size() == first.width() && (ids || (isCount(afterCorner) && labelled));
         }
         if (isHeader) {
@@ -257,12 +263,14 @@ final class MatrixLayout {
 
     /** Places on a line have the delays 0, 1, 2, … in their first row and column, and none that is much longer. */
     private boolean isFarFromALine() {
-        return rows.size() > 3 && Numbers.estimate(rows.get(1).cell(rows.size() - 1)) > 2.0 * rows.size();
+        return rows.size() > 3 && CellNumberParser.estimate(rows.get(1).cell(rows.size() - 1)) > 2.0 * rows.size();
     }
 
     /** Whether the cells count from 0 or 1. */
     static boolean isCount(List<String> cells) {
-        return Table.counts(cells) && Numbers.estimate(cells.get(0)) <= 1 && Numbers.estimate(cells.get(0)) >= 0;
+        return TableReader.counts(cells)
+                && CellNumberParser.estimate(cells.get(0)) <= 1
+                && CellNumberParser.estimate(cells.get(0)) >= 0;
     }
 
     private void takeLabels() {
@@ -298,7 +306,8 @@ final class MatrixLayout {
             labels.addAll(column(size));
         }
         int skipped = columns;
-        rows.replaceAll(row -> new Row(row.line(), row.cells().subList(Math.min(skipped, row.width()), row.width())));
+        rows.replaceAll(row ->
+                new TableRow(row.line(), row.cells().subList(Math.min(skipped, row.width()), row.width())));
         // the last column of a lower triangle is empty if the diagonal is
         boolean emptyColumn = size - columns == rows.size() - 1 && numbers(rows.get(0)) == 0;
         width = size - columns + (emptyColumn ? 1 : 0);
@@ -326,7 +335,7 @@ final class MatrixLayout {
                         : header.size() == margin + size + 1)) {
             return;
         }
-        rows.add(0, new Row(rows.get(0).line(), List.of()));
+        rows.add(0, new TableRow(rows.get(0).line(), List.of()));
         width = size + 1;
     }
 
@@ -340,7 +349,7 @@ final class MatrixLayout {
                         .allMatch(i -> delay(i, i + gap) > 0
                                 && rows.get(i).cells().stream()
                                         .limit((long) i + gap)
-                                        .allMatch(Numbers::isMissing))) {
+                                        .allMatch(CellNumberParser::isMissing))) {
             return;
         }
         // by the triangle inequality, one of two links on the edge is at least half as long as the link that spans both
@@ -360,10 +369,10 @@ final class MatrixLayout {
                         : header.stream().filter(this::isName).count() == size + 1)) {
             return;
         }
-        rows.replaceAll(row -> new Row(
+        rows.replaceAll(row -> new TableRow(
                 row.line(),
                 Stream.concat(Stream.of(""), row.cells().stream().skip(gap)).toList()));
-        rows.add(new Row(rows.get(size - 1).line(), List.of()));
+        rows.add(new TableRow(rows.get(size - 1).line(), List.of()));
         width = size + 1;
     }
 
@@ -373,7 +382,7 @@ final class MatrixLayout {
     }
 
     private double delay(int row, int column) {
-        return Numbers.estimate(rows.get(row).cell(column));
+        return CellNumberParser.estimate(rows.get(row).cell(column));
     }
 
     /** Whether the line has nothing but at least so many separators. */
@@ -398,8 +407,8 @@ final class MatrixLayout {
 
     /** Words after the delays are remarks, unless the header has them too. */
     private boolean areColumnNames(List<String> cells) {
-        Set<String> keys = header.stream().map(Names::key).collect(Collectors.toSet());
-        return cells.stream().allMatch(cell -> Numbers.isText(cell) && keys.contains(Names.key(cell)));
+        Set<String> keys = header.stream().map(LabelMatcher::key).collect(Collectors.toSet());
+        return cells.stream().allMatch(cell -> CellNumberParser.isText(cell) && keys.contains(LabelMatcher.key(cell)));
     }
 
     private List<String> column(int index) {
@@ -407,19 +416,20 @@ final class MatrixLayout {
     }
 
     /** Between blanks, "New York" is two cells. */
-    private static Row withOneLabel(Row row) {
-        int words = (int) row.cells().stream().takeWhile(Numbers::isText).count();
+    private static TableRow withOneLabel(TableRow row) {
+        int words =
+                (int) row.cells().stream().takeWhile(CellNumberParser::isText).count();
         if (words < 2) {
             return row;
         }
         List<String> cells = new ArrayList<>(row.cells().subList(words - 1, row.width()));
         cells.set(0, String.join(" ", row.cells().subList(0, words)));
-        return new Row(row.line(), cells);
+        return new TableRow(row.line(), cells);
     }
 
-    private static int widthWithoutRemarks(Row row) {
+    private static int widthWithoutRemarks(TableRow row) {
         int width = row.width();
-        while (width > 1 && Numbers.isText(row.cell(width - 1))) {
+        while (width > 1 && CellNumberParser.isText(row.cell(width - 1))) {
             width--;
         }
         return width;

@@ -1,6 +1,6 @@
 package dev.earshot.experiments.plot;
 
-import dev.earshot.experiments.plot.Panel.Series;
+import dev.earshot.experiments.plot.PlotPanel.Series;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class Plot {
     public static final int MOST_SERIES = 8;
 
     /** The most lines that a reader can tell apart in one panel. */
-    public static final int PANEL_SERIES = Panel.MAX_SERIES;
+    public static final int PANEL_SERIES = PlotPanel.MAX_SERIES;
 
     private final String title;
     private final String xLabel;
@@ -152,9 +152,9 @@ public final class Plot {
         double bottom = 2;
         String[] parts = title.split(SUBTITLE, -1);
         for (int i = 0; i < parts.length; i++) {
-            double size = i == 0 ? TITLE_SIZE * Labels.BOLD : Labels.SIZE;
+            double size = i == 0 ? TITLE_SIZE * TextWidths.BOLD : TextWidths.SIZE;
             String style = i == 0 ? "font-size=\"" + TITLE_SIZE + "\" font-weight=\"600\" " : "";
-            for (String line : Labels.wrap(parts[i], size, width - 2.0 * MARGIN)) {
+            for (String line : TextWidths.wrap(parts[i], size, width - 2.0 * MARGIN)) {
                 bottom += 18;
                 svg.text(MARGIN, bottom, "start", style + "fill=\"#1d2126\"", line);
             }
@@ -164,15 +164,15 @@ public final class Plot {
             return bottom + 120;
         }
         Axis y = yAxis();
-        Panel.Frame frame =
-                new Panel.Frame(xAxis(Panel.margin(yLabel, y), width - RIGHT), y, xLabel, yLabel, categories, steps);
+        PlotPanel.Frame frame = new PlotPanel.Frame(
+                xAxis(PlotPanel.margin(yLabel, y), width - RIGHT), y, xLabel, yLabel, categories, steps);
         bottom += 6;
         for (Map.Entry<String, List<Series>> panel : panels.entrySet()) {
             List<Series> lines = panel.getValue();
             int count = (lines.size() + PANEL_SERIES - 1) / PANEL_SERIES;
             for (int i = 0; i < count; i++) {
                 List<Series> part = lines.subList(i * lines.size() / count, (i + 1) * lines.size() / count);
-                bottom = new Panel(frame, panel.getKey(), part).draw(svg, bottom);
+                bottom = new PlotPanel(frame, panel.getKey(), part).draw(svg, bottom);
             }
         }
         return bottom;

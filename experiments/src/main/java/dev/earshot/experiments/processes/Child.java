@@ -11,7 +11,7 @@ import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Operated;
-import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.Probe;
 import dev.earshot.specs.RoundProcess;
@@ -48,7 +48,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     private final int self;
     private final long seed;
     private final Faults faults;
-    private final Meter meter = new Meter(timeout -> {});
+    private final MessageMeter meter = new MessageMeter(timeout -> {});
     private final History<P> history;
     private final OutputStream file;
     private Member<?, ?> member;

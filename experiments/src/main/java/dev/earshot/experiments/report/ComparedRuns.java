@@ -1,11 +1,11 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.run.AllInstances;
 import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
-import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
-import dev.earshot.experiments.statistics.Ratio;
+import dev.earshot.experiments.statistics.RatioEstimator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -25,8 +25,8 @@ public final class ComparedRuns {
     final double[] withinRuns;
     final double[] decided;
     final int refuted;
-    final Ratio throughput;
-    final Ratio medians;
+    final RatioEstimator throughput;
+    final RatioEstimator medians;
     private final List<String> outcomes;
     private final Set<List<?>> stalls;
     /** Whether the figures of single runs mislead, because they include a warm-up or are not independent. */
@@ -34,7 +34,7 @@ public final class ComparedRuns {
     /** The seeds of the runs that share their random numbers. */
     final Set<Long> shared;
 
-    private final Optional<Pool> pool;
+    private final Optional<PooledLatencies> pool;
     private final boolean lacksHistograms;
 
     /** Keeps of each run only what is compared. */
@@ -44,9 +44,9 @@ public final class ComparedRuns {
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
         boolean onlyPooled;
-        final AllInstances instances = new AllInstances();
+        final PooledRuns instances = new PooledRuns();
         final Set<List<?>> stalls = new HashSet<>();
-        private final Ratio medians = new Ratio();
+        private final RatioEstimator medians = new RatioEstimator();
         private final List<String> outcomes = new ArrayList<>();
         final Set<Long> shared = new HashSet<>();
 
@@ -91,7 +91,7 @@ public final class ComparedRuns {
     }
 
     /** The latencies of all instances; empty if there are none, or histograms are lacking. */
-    public Optional<Pool> pool() {
+    public Optional<PooledLatencies> pool() {
         return pool;
     }
 

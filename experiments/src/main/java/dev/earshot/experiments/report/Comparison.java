@@ -1,17 +1,17 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.Design;
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.Stalls;
-import dev.earshot.experiments.run.Columns;
+import dev.earshot.experiments.RunDesign;
+import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.run.Metric;
-import dev.earshot.experiments.run.ResultLines;
+import dev.earshot.experiments.run.ResultLineReader;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.run.Run;
-import dev.earshot.experiments.statistics.Contrast;
-import dev.earshot.experiments.statistics.Contrast.Verdict;
+import dev.earshot.experiments.run.RunCsvColumns;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Difference;
-import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -159,10 +159,10 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
      * The settings that are neither worse nor as good, each with the ratio that needs more runs. To be as good, the mean
      * must be so, and no other figure may be both significantly higher and estimated beyond the threshold.
      */
-    public Map<Compared, Contrast> undecided(double threshold) {
+    public Map<Compared, CostRatio> undecided(double threshold) {
         double risk = RISK / questions(0).size();
         Set<Compared> worse = regressions(threshold).keySet();
-        Map<Compared, Contrast> open = new LinkedHashMap<>();
+        Map<Compared, CostRatio> open = new LinkedHashMap<>();
         for (Compared one : settings) {
             if (worse.contains(one)) {
                 continue;
@@ -190,9 +190,9 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
      * The costs of the second divided by those of the first. The means share one risk, and all other figures another.
      * Without histograms, the mean of the runs' medians stands in for the mean.
      */
-    public Map<Criterion, Contrast> ratios(Compared one) {
-        Map<Criterion, Contrast> ratios = new EnumMap<>(Criterion.class);
-        double risk = Contrast.RISK / settings.size();
+    public Map<Criterion, CostRatio> ratios(Compared one) {
+        Map<Criterion, CostRatio> ratios = new EnumMap<>(Criterion.class);
+        double risk = CostRatio.RISK / settings.size();
         double lesser = risk / Criterion.values().length;
         if (!Double.isNaN(one.first().throughput() + one.second().throughput())) {
             ratios.put(
@@ -209,8 +209,8 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                                     0));
         }
         if (one.isPooled()) {
-            Pool first = one.first().pool().orElseThrow();
-            Pool second = one.second().pool().orElseThrow();
+            PooledLatencies first = one.first().pool().orElseThrow();
+            PooledLatencies second = one.second().pool().orElseThrow();
             for (Criterion criterion : Criterion.values()) {
                 criterion
                         .statistic()
@@ -221,7 +221,7 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
             ratios.put(Criterion.MEDIAN, one.second().medians.over(one.first().medians, risk));
         }
         if (one.second().repeats(one.first())) {
-            ratios.replaceAll((criterion, ratio) -> Contrast.SAME);
+            ratios.replaceAll((criterion, ratio) -> CostRatio.SAME);
         }
         return ratios;
     }
@@ -295,9 +295,9 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     private static Map<List<String>, ComparedRuns> samples(Path folder, Set<Key> ignored) {
         Path file = folder.resolve(Rows.FILE);
         Map<List<String>, ComparedRuns.Builder> found = new LinkedHashMap<>();
-        AtomicReference<Columns> columns = new AtomicReference<>();
+        AtomicReference<RunCsvColumns> columns = new AtomicReference<>();
         try {
-            ResultLines.read(file, (row, line) -> {
+            ResultLineReader.read(file, (row, line) -> {
                 if (line == 1) {
                     columns.set(columns(file, row));
                     return;
@@ -336,17 +336,17 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     }
 
     private static void addInstances(ComparedRuns.Builder runs, Run run, List<String> texts) {
-        Stalls stalls = Stalls.of(key -> texts.get(key.ordinal()));
+        StallCauses stalls = StallCauses.of(key -> texts.get(key.ordinal()));
         runs.stalls.add(List.of(stalls.causes(), stalls.timeout(), stalls.limit()));
         runs.instances.add(run, (long) instances(texts), stalls);
         boolean repeated =
-                texts.get(Key.RANDOM_NUMBERS.ordinal()).equals(Design.SHARED) && !runs.shared.add(run.seed());
+                texts.get(Key.RANDOM_NUMBERS.ordinal()).equals(RunDesign.SHARED) && !runs.shared.add(run.seed());
         runs.onlyPooled |= repeated || !texts.get(Key.WARM_UP.ordinal()).equals(Key.WARM_UP.byDefault());
     }
 
-    private static Columns columns(Path file, String header) {
+    private static RunCsvColumns columns(Path file, String header) {
         try {
-            return new Columns(header);
+            return new RunCsvColumns(header);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + " " + e.getMessage() + "; run the experiment again", e);
         }

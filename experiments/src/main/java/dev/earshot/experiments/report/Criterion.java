@@ -1,6 +1,6 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.Optional;
 
 /** The ways in which one set of runs can be worse than another. */
@@ -16,33 +16,33 @@ public enum Criterion {
     /** The runs in which a claim was false. */
     REFUTED("more is refuted"),
     /** The mean of all instances. */
-    MEAN(Statistic.MEAN),
+    MEAN(LatencyStatistic.MEAN),
     /** The median of all instances. */
-    P50(Statistic.P50),
+    P50(LatencyStatistic.P50),
     /** Their 0.9 quantile. */
-    P90(Statistic.P90),
+    P90(LatencyStatistic.P90),
     /** Their 0.99 quantile. */
-    P99(Statistic.P99),
+    P99(LatencyStatistic.P99),
     /** Their 0.999 quantile. */
-    P999(Statistic.P999),
+    P999(LatencyStatistic.P999),
     /** All decisions over all the time. */
     THROUGHPUT("lower throughput");
 
     private final String words;
-    private final Statistic statistic;
+    private final LatencyStatistic statistic;
 
     Criterion(String words) {
         this.words = words;
         this.statistic = null;
     }
 
-    Criterion(Statistic statistic) {
+    Criterion(LatencyStatistic statistic) {
         this.words = "higher " + statistic.name();
         this.statistic = statistic;
     }
 
     /** The statistic of all instances that it compares, if any. */
-    public Optional<Statistic> statistic() {
+    public Optional<LatencyStatistic> statistic() {
         return Optional.ofNullable(statistic);
     }
 

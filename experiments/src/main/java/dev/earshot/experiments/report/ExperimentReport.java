@@ -18,7 +18,7 @@ public final class ExperimentReport {
      * @param environment further information, shown unchanged
      */
     public static void write(Summary summary, Path folder, Map<String, String> environment) {
-        Map<String, Plot> plots = TimePlots.of(summary);
+        Map<String, Plot> plots = TimeSeriesPlots.of(summary);
         plots.putAll(Plots.of(summary));
         try {
             Path pictures = Files.createDirectories(folder.resolve("plots"));

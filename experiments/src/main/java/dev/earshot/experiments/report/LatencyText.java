@@ -1,8 +1,8 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.statistics.Interval;
-import dev.earshot.experiments.statistics.Pool;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
@@ -20,14 +20,14 @@ public record LatencyText(DoubleFunction<String> number) {
             "are from before 0.5.0 and have no histograms, so they cannot show the mean, quantiles or maximum of all instances; run the experiment again for those";
 
     /** The estimate with its marks. */
-    public String estimate(Pool pool, Statistic statistic) {
+    public String estimate(PooledLatencies pool, LatencyStatistic statistic) {
         return (pool.isLowerBound(statistic) ? ">" : "")
                 + millis(pool.estimate(statistic))
                 + (pool.hasTooFew(statistic) ? "*" : "");
     }
 
     /** The estimate with its marks, and with its interval if it has one. */
-    public String interval(Pool pool, Statistic statistic) {
+    public String interval(PooledLatencies pool, LatencyStatistic statistic) {
         Interval it = pool.interval(statistic);
         boolean shown = it.isBounded()
                 && !pool.isLowerBound(statistic)
@@ -37,7 +37,7 @@ public record LatencyText(DoubleFunction<String> number) {
     }
 
     /** The maximum. */
-    public String max(Pool pool) {
+    public String max(PooledLatencies pool) {
         return millis(pool.all().at(1));
     }
 
@@ -46,10 +46,10 @@ public record LatencyText(DoubleFunction<String> number) {
     }
 
     /** A line for each mark that occurs. */
-    public static List<String> legend(List<Pool> pools, List<Statistic> shown) {
+    public static List<String> legend(List<PooledLatencies> pools, List<LatencyStatistic> shown) {
         List<String> lines = new ArrayList<>();
         if (pools.stream().anyMatch(pool -> shown.stream().anyMatch(pool::hasTooFew))) {
-            lines.add("* too few samples: fewer than " + Pool.FEW + " lie beyond this quantile");
+            lines.add("* too few samples: fewer than " + PooledLatencies.FEW + " lie beyond this quantile");
         }
         if (pools.stream().anyMatch(pool -> shown.stream().anyMatch(pool::isLowerBound))) {
             lines.add("> a lower bound: what never finished counts only until its run ended");

@@ -6,9 +6,9 @@ import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Plot.Point;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.Interval;
-import dev.earshot.experiments.statistics.Latencies;
-import dev.earshot.experiments.statistics.Pool;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.LatencyHistogram;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.runtime.notation.NamedValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -147,7 +147,7 @@ final class Plots {
                     null);
         } else {
             distribution(file, of, lines);
-            Statistic.REPORTED.forEach(statistic -> latency(statistic, file, of, lines));
+            LatencyStatistic.REPORTED.forEach(statistic -> latency(statistic, file, of, lines));
             along(
                     "latency-max" + file,
                     "Decision latency, maximum of all instances" + of,
@@ -169,8 +169,8 @@ final class Plots {
         }
     }
 
-    private void latency(Statistic statistic, String file, String of, Map<String, List<SettingSummary>> lines) {
-        List<Pool> pools = lines.values().stream()
+    private void latency(LatencyStatistic statistic, String file, String of, Map<String, List<SettingSummary>> lines) {
+        List<PooledLatencies> pools = lines.values().stream()
                 .flatMap(List::stream)
                 .flatMap(it -> it.latencies().stream())
                 .toList();
@@ -180,7 +180,7 @@ final class Plots {
                         ? " · a lower bound where instances are undecided"
                         : "";
         along(
-                "latency" + (statistic.equals(Statistic.P50) ? "" : "-" + statistic.key()) + file,
+                "latency" + (statistic.equals(LatencyStatistic.P50) ? "" : "-" + statistic.key()) + file,
                 "Decision latency, " + statistic.name() + " of all instances" + of + caveat,
                 "ms",
                 lines,
@@ -307,7 +307,7 @@ final class Plots {
                 int shown = Math.min(settings.size(), Plot.MOST_SERIES);
                 SettingSummary setting = settings.get(shown == 1 ? 0 : i * (settings.size() - 1) / (shown - 1));
                 String name = x.word() + "=" + setting.setting().texts().get(x);
-                setting.latencies().map(Pool::all).ifPresent(all -> {
+                setting.latencies().map(PooledLatencies::all).ifPresent(all -> {
                     plot.line(name, ecdf(all));
                     tail.line(name, tail(all, setting.setting().limit().toNanos()));
                 });
@@ -317,7 +317,7 @@ final class Plots {
         }
     }
 
-    private static List<Point> ecdf(Latencies all) {
+    private static List<Point> ecdf(LatencyHistogram all) {
         List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 0)));
         long steps = Math.min(STEPS, all.count());
         for (long i = 1; i <= steps; i++) {
@@ -327,7 +327,7 @@ final class Plots {
     }
 
     /** Points at equal distances on the logarithmic axis of shares. Undecided instances keep the line up until the limit. */
-    private static List<Point> tail(Latencies all, long limit) {
+    private static List<Point> tail(LatencyHistogram all, long limit) {
         double count = all.count();
         List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 1)));
         IntStream.rangeClosed(0, STEPS)

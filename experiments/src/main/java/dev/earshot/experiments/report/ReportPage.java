@@ -1,17 +1,17 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.Design;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
-import dev.earshot.experiments.statistics.Contrast;
-import dev.earshot.experiments.statistics.Contrast.Verdict;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Interval;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import java.io.IOException;
@@ -135,10 +135,10 @@ final class ReportPage {
             paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
             return;
         }
-        boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(Design.SHARED));
+        boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(RunDesign.SHARED));
         paragraph(
                 "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
-                        + ". Only settings that decided at least " + Fastest.DECIDED_PERCENT
+                        + ". Only settings that decided at least " + ComparisonWithBest.DECIDED_PERCENT
                         + " % of their instances are compared."
                         + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
                 "muted");
@@ -160,29 +160,29 @@ final class ReportPage {
     }
 
     private void ranking(List<SettingSummary> settings, List<Key> others) {
-        Map<Setting, Contrast> ratios = Fastest.ratios(settings, Statistic.MEAN, TOLERANCE);
+        Map<Setting, CostRatio> ratios = ComparisonWithBest.ratios(settings, LatencyStatistic.MEAN, TOLERANCE);
         Map<Setting, String> lowest = new HashMap<>();
-        for (Statistic by : List.of(Statistic.MEAN, Statistic.P99)) {
-            Fastest.of(settings, by)
+        for (LatencyStatistic by : List.of(LatencyStatistic.MEAN, LatencyStatistic.P99)) {
+            ComparisonWithBest.of(settings, by)
                     .ifPresent(it -> lowest.merge(
                             it.setting(),
                             by.isMean() ? "mean" : "p99 of " + latency(it, by) + " ms",
                             (a, b) -> a + ", " + b));
         }
         for (SettingSummary it : settings) {
-            Optional<Contrast> ratio = Optional.ofNullable(ratios.get(it.setting()));
+            Optional<CostRatio> ratio = Optional.ofNullable(ratios.get(it.setting()));
             row(
                     others.isEmpty() ? "all" : Plots.label(it, others),
                     valueOfX(it),
                     share(it),
-                    latency(it, Statistic.MEAN),
-                    ratio.map(Contrast::text).orElse(""),
+                    latency(it, LatencyStatistic.MEAN),
+                    ratio.map(CostRatio::text).orElse(""),
                     ratio.map(ReportPage::answer).orElse("left out"),
                     lowest.getOrDefault(it.setting(), ""));
         }
     }
 
-    private static String answer(Contrast ratio) {
+    private static String answer(CostRatio ratio) {
         Verdict verdict = ratio.verdict(TOLERANCE);
         return verdict.words() + (verdict == Verdict.CANNOT_TELL ? ": " + ratio.remedy(TOLERANCE) : "");
     }
@@ -196,7 +196,7 @@ final class ReportPage {
         return number(Math.floor(1000 * setting.sum(Metric.DECIDED) / Math.max(1, setting.instances())) / 10) + " %";
     }
 
-    private static String latency(SettingSummary setting, Statistic statistic) {
+    private static String latency(SettingSummary setting, LatencyStatistic statistic) {
         return setting.latencies()
                 .map(pool -> LATENCY.interval(pool, statistic))
                 .orElse("");
@@ -209,7 +209,7 @@ final class ReportPage {
             List<String> cells = new ArrayList<>(List.of(label(setting)));
             cells.add(
                     setting.latencies().map(pool -> number(pool.all().count())).orElse(""));
-            Statistic.REPORTED.forEach(statistic -> cells.add(latency(setting, statistic)));
+            LatencyStatistic.REPORTED.forEach(statistic -> cells.add(latency(setting, statistic)));
             cells.add(setting.latencies().map(LATENCY::max).orElse(""));
             row(cells.toArray(String[]::new));
         }

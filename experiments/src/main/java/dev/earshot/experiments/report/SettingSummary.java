@@ -1,11 +1,11 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.run.AllInstances;
 import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Interval;
-import dev.earshot.experiments.statistics.Pool;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
 import dev.earshot.experiments.statistics.Quantiles;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public record SettingSummary(
         Setting setting,
         List<Run> runs,
-        Optional<Pool> latencies,
+        Optional<PooledLatencies> latencies,
         Optional<Interval> throughput,
         boolean lacksHistograms) {
     /** Copies the list. */
@@ -38,13 +38,13 @@ public record SettingSummary(
 
     /** Summarises these runs of the setting. */
     public static SettingSummary of(Setting setting, List<Run> runs) {
-        AllInstances all = AllInstances.of(setting, runs);
+        PooledRuns all = PooledRuns.of(setting, runs);
         return new SettingSummary(setting, runs, all.pool(), all.throughput().interval(), all.lacksHistograms());
     }
 
     /** Whether it decided enough of its instances to be ranked. */
     public boolean decides() {
-        return 100 * sum(Metric.DECIDED) >= Fastest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
+        return 100 * sum(Metric.DECIDED) >= ComparisonWithBest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
     }
 
     /** The figure of every run that has it. */

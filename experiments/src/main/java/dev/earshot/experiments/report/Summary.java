@@ -6,8 +6,8 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Interval;
-import dev.earshot.experiments.statistics.Pool;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.PooledLatencies;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -178,18 +178,18 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
     }
 
     /** The latencies of all instances as data. */
-    public static Map<String, Object> data(Pool pool) {
+    public static Map<String, Object> data(PooledLatencies pool) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("count", pool.all().count());
         data.put("undecided", pool.all().undecided());
-        Statistic.REPORTED.forEach(statistic -> data.put(statistic.key(), data(pool, statistic)));
-        data.put("mean_at_least", pool.estimate(Statistic.MEAN));
+        LatencyStatistic.REPORTED.forEach(statistic -> data.put(statistic.key(), data(pool, statistic)));
+        data.put("mean_at_least", pool.estimate(LatencyStatistic.MEAN));
         data.put("max", finite(pool.all().at(1)));
         return data;
     }
 
     /** One statistic of them as data. */
-    public static Map<String, Object> data(Pool pool, Statistic statistic) {
+    public static Map<String, Object> data(PooledLatencies pool, LatencyStatistic statistic) {
         Map<String, Object> data = interval(Optional.of(pool.interval(statistic)));
         if (pool.isLowerBound(statistic)) {
             data.put("estimate", null);
@@ -206,7 +206,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
     /** What a table of latencies must explain: its marks, and its empty cells. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(LatencyText.legend(
-                settings.stream().flatMap(it -> it.latencies().stream()).toList(), Statistic.REPORTED));
+                settings.stream().flatMap(it -> it.latencies().stream()).toList(), LatencyStatistic.REPORTED));
         if (lacksHistograms()) {
             notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
         }

@@ -301,7 +301,7 @@ public final class ExperimentRunner {
 
     /** Shards without histograms were stopped by the medians of their runs. With one instance, that is the same rule. */
     private static boolean isKnown(StoppingRule rule, Setting setting, List<Run> runs) {
-        AllInstances all = AllInstances.of(setting, runs);
+        PooledRuns all = PooledRuns.of(setting, runs);
         if (!rule.statistic().isMean()
                 && (all.lacksHistograms() || setting.parameters().instances() == 1)) {
             return rule.holds(runs.stream()

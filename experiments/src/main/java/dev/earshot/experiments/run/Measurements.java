@@ -1,7 +1,7 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.experiments.statistics.Latencies;
-import dev.earshot.experiments.statistics.Tally;
+import dev.earshot.experiments.statistics.LatencyHistogram;
+import dev.earshot.experiments.statistics.QuantileRecorder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class Measurements {
             Metric.LATENCY, Metric.LATENCY_P99, Metric.FIRST, Metric.AFTER_CHANGE, Metric.ROUNDS, Metric.UNTIL_GOOD);
 
     private final double[] values = new double[METRICS.size()];
-    private Latencies histogram;
+    private LatencyHistogram histogram;
     private TimeSeries series;
     private List<String> rows = List.of();
 
@@ -52,7 +52,7 @@ public final class Measurements {
             if (!text.isEmpty() && metric != null) {
                 measured.set(metric, Rows.parse(text));
             } else if (!text.isEmpty() && columns.get(i).equals(HISTOGRAM)) {
-                measured.histogram = Latencies.parse(text);
+                measured.histogram = LatencyHistogram.parse(text);
             } else if (!text.isEmpty() && columns.get(i).equals(SERIES)) {
                 measured.series = TimeSeries.parse(text);
             }
@@ -112,11 +112,11 @@ public final class Measurements {
     }
 
     /** The latencies after the warm-up; empty for a run of 0.4.0 or before. */
-    public Optional<Latencies> histogram() {
+    public Optional<LatencyHistogram> histogram() {
         return Optional.ofNullable(histogram);
     }
 
-    Measurements histogram(Latencies latencies) {
+    Measurements histogram(LatencyHistogram latencies) {
         histogram = latencies;
         return this;
     }
@@ -138,12 +138,12 @@ public final class Measurements {
             return false;
         }
         // runs without a histogram have exact quantiles of any number of instances
-        boolean rounded = stored.histogram == null && get(Metric.PROPOSED) > Tally.EXACT;
+        boolean rounded = stored.histogram == null && get(Metric.PROPOSED) > QuantileRecorder.EXACT;
         return Stream.of(Metric.values())
                 .filter(metric -> metric.isOriginal() || !Double.isNaN(stored.get(metric)))
                 .allMatch(metric -> Double.compare(get(metric), stored.get(metric)) == 0
                         || (rounded
                                 && QUANTILES.contains(metric)
-                                && Math.abs(get(metric) / stored.get(metric) - 1) <= Tally.ERROR));
+                                && Math.abs(get(metric) / stored.get(metric) - 1) <= QuantileRecorder.ERROR));
     }
 }

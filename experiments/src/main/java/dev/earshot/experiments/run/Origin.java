@@ -79,7 +79,7 @@ public final class Origin {
     public static boolean has(Path folder, Key key, String value) {
         List<String> named = new ArrayList<>();
         try {
-            ResultLines.read(folder.resolve(ResultFolder.IDENTITY), (line, number) -> {
+            ResultLineReader.read(folder.resolve(ResultFolder.IDENTITY), (line, number) -> {
                 if (line.startsWith(key.word() + ": ")) {
                     named.add(line);
                 }

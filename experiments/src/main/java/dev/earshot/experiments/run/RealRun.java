@@ -13,7 +13,7 @@ import dev.earshot.runtime.akka.ProcessStatus;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -67,7 +67,7 @@ final class RealRun {
     private final long change;
     private BrokenRun broken;
     private List<Pid> down = List.of();
-    private final Meter meter;
+    private final MessageMeter meter;
     private volatile long start;
     /** When the next instance is due, where they arrive with a rate. */
     private long arrival;
@@ -84,7 +84,7 @@ final class RealRun {
         this.totals = new RunTotals(parameters);
         this.clock = clock;
         this.random = new SplittableRandom(seed);
-        this.meter = new Meter(timeout -> totals.armed(now(), timeout));
+        this.meter = new MessageMeter(timeout -> totals.armed(now(), timeout));
         this.faults = Faults.seeded(random.nextLong())
                 .aligned(parameters.design().paired())
                 .metered(meter);

@@ -92,7 +92,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
         }
         List<String> here = identity.lines().toList();
         List<String> there = new ArrayList<>();
-        ResultLines.read(file, (line, number) -> {
+        ResultLineReader.read(file, (line, number) -> {
             if (number <= here.size()) {
                 there.add(line);
             }
@@ -110,7 +110,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
     private boolean isRepeatable() throws IOException {
         List<String> header = new ArrayList<>();
         if (Files.exists(folder.resolve(Rows.FILE))) {
-            ResultLines.read(folder.resolve(Rows.FILE), (line, number) -> {
+            ResultLineReader.read(folder.resolve(Rows.FILE), (line, number) -> {
                 if (number == 1) {
                     header.add(line);
                 }
@@ -159,8 +159,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
-        List<Columns> layouts = headers().stream().map(Columns::new).toList();
-        ResultLines.read(file, (line, number) -> {
+        List<RunCsvColumns> layouts = headers().stream().map(RunCsvColumns::new).toList();
+        ResultLineReader.read(file, (line, number) -> {
             int end = checked ? line.lastIndexOf(' ') : line.length();
             if (end > 0 && (!checked || line.substring(end + 1).equals(checksum(line.substring(0, end))))) {
                 layouts.stream()
@@ -194,7 +194,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
         runs.put(new Place(run.setting(), run.repetition()), run);
         String row = Rows.row(run, experiment, Rows.LAYOUT);
         try {
-            InstanceRows.keep(run, folder);
+            InstanceCsv.keep(run, folder);
             append(row + " " + checksum(row) + "\n");
             if (System.nanoTime() - synced > SYNC_NANOS) {
                 log.force(false);

@@ -2,8 +2,8 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.processes.Traffic;
-import dev.earshot.experiments.statistics.Latencies;
-import dev.earshot.experiments.statistics.Tally;
+import dev.earshot.experiments.statistics.LatencyHistogram;
+import dev.earshot.experiments.statistics.QuantileRecorder;
 import dev.earshot.runtime.monitor.RoundFacts;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.specs.RoundOrder;
@@ -17,11 +17,11 @@ final class RunTotals {
     static final int TAILED = 100;
 
     private final double[] sums = new double[Metric.values().length];
-    private final Tally latencies = new Tally();
-    private final Tally firsts = new Tally();
-    private final Tally afterChange = new Tally();
-    private final Tally rounds = new Tally();
-    private final Tally untilGood = new Tally();
+    private final QuantileRecorder latencies = new QuantileRecorder();
+    private final QuantileRecorder firsts = new QuantileRecorder();
+    private final QuantileRecorder afterChange = new QuantileRecorder();
+    private final QuantileRecorder rounds = new QuantileRecorder();
+    private final QuantileRecorder untilGood = new QuantileRecorder();
     private long count;
     private long decided;
     private long broken;
@@ -30,7 +30,7 @@ final class RunTotals {
     private long good;
     private long lastDecision;
     private final Parameters parameters;
-    private final Tally afterWarmUp = new Tally();
+    private final QuantileRecorder afterWarmUp = new QuantileRecorder();
     /** When the first instance after the warm-up was proposed. */
     private long warmAt = Long.MAX_VALUE;
 
@@ -91,7 +91,7 @@ final class RunTotals {
         count++;
         boolean warmUp = parameters.design().isWarmUp(number, proposed);
         if (rows != null) {
-            rows.accept(InstanceRows.row(number, proposed, latency, executedRounds, warmUp));
+            rows.accept(InstanceCsv.row(number, proposed, latency, executedRounds, warmUp));
         }
         if (Double.isNaN(latency)) {
             return;
@@ -222,7 +222,7 @@ final class RunTotals {
             afterWarmUp.addUndecided(
                     parameters.instances() - Math.max(count, parameters.design().warmInstances()), 0);
         }
-        Latencies all = afterWarmUp.latencies();
+        LatencyHistogram all = afterWarmUp.latencies();
         long end = all.undecided() > 0 || cutOff && decided < count || count < planned()
                 ? parameters.limit().toNanos()
                 : Math.max(lastWarmDecision, parameters.design().duration());

@@ -5,7 +5,7 @@ import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.core.RunObserver;
-import dev.earshot.runtime.model.Meter;
+import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
@@ -42,7 +42,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final long change;
     private BrokenRun broken;
     private int proposed;
-    private final Meter meter;
+    private final MessageMeter meter;
     /** When the next instance is due, in an open loop. */
     private long arrival;
 
@@ -60,7 +60,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.limit = parameters.limit().toNanos();
         Parameters.Drawn drawn = parameters.draw(seed);
         this.change = drawn.change();
-        this.meter = new Meter(timeout -> totals.armed(now(), timeout));
+        this.meter = new MessageMeter(timeout -> totals.armed(now(), timeout));
         this.simulation = parameters.simulation(protocol, drawn, random, Optional.of(meter));
         if (watcher != null) {
             simulation.show(watcher);

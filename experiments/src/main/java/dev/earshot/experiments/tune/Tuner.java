@@ -2,15 +2,15 @@ package dev.earshot.experiments.tune;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.report.Fastest;
+import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.ShardedExperiment;
-import dev.earshot.experiments.statistics.Contrast;
-import dev.earshot.experiments.statistics.Contrast.Verdict;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -64,7 +64,7 @@ public final class Tuner {
             Summary summary,
             NavigableMap<Double, SettingSummary> points,
             Optional<Double> winner,
-            Map<Double, Contrast> ratios,
+            Map<Double, CostRatio> ratios,
             boolean confirmed) {
         /** The number of runs. */
         public int runs() {
@@ -73,8 +73,8 @@ public final class Tuner {
     }
 
     private final Study study;
-    private final Range range;
-    private final Statistic goal;
+    private final TuningRange range;
+    private final LatencyStatistic goal;
     private final double within;
     private final int threads;
     private final Runnable afterRun;
@@ -84,7 +84,7 @@ public final class Tuner {
      *
      * @param within the fraction by which a point may be slower and still be as good
      */
-    public Tuner(Study study, Range range, Statistic goal, double within, int threads, Runnable afterRun) {
+    public Tuner(Study study, TuningRange range, LatencyStatistic goal, double within, int threads, Runnable afterRun) {
         this.study = study;
         this.range = range;
         this.goal = goal;
@@ -97,7 +97,7 @@ public final class Tuner {
     public Result search(int budget, long seed) throws InterruptedException {
         int first = Math.max(PILOT, Math.min(FIRST_LOOK, budget / (5 * SCANNED)));
         int looks = Integer.SIZE - Integer.numberOfLeadingZeros(budget / first / 2);
-        Race race = new Race(goal, within, 2 * Contrast.RISK / (SCANNED * looks));
+        TuningRace race = new TuningRace(goal, within, 2 * CostRatio.RISK / (SCANNED * looks));
         Collection<Double> next = range.points(range.low(), range.high(), SCANNED);
         int level = first;
         Map<Double, Integer> wanted = new LinkedHashMap<>();
@@ -132,7 +132,7 @@ public final class Tuner {
     }
 
     /** A new point in each gap that could hide a winner. */
-    private List<Double> gaps(Race race) {
+    private List<Double> gaps(TuningRace race) {
         List<Double> points = List.copyOf(race.points.keySet());
         return race.leader().stream()
                 .flatMap(leader -> IntStream.range(1, points.size())
@@ -144,29 +144,30 @@ public final class Tuner {
     }
 
     /** Whether the leader is as good as the best, and so are its rivals if there are runs to spare for them. */
-    private boolean isSettled(Race race, List<Double> rivals, boolean thorough) {
+    private boolean isSettled(TuningRace race, List<Double> rivals, boolean thorough) {
         return race.leader()
                 .filter(leader -> (thorough ? rivals : List.of(leader))
                         .stream().allMatch(point -> isAsGood(race, point, leader, rivals)))
                 .isPresent();
     }
 
-    private boolean isAsGood(Race race, double point, double leader, List<Double> rivals) {
+    private boolean isAsGood(TuningRace race, double point, double leader, List<Double> rivals) {
         return !race.at(point).latencies().orElseThrow().hasTooFew(goal)
-                && Fastest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
+                && ComparisonWithBest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
     }
 
-    private Result result(Summary summary, Race race, List<Double> rivals, boolean complete) {
-        Map<Double, Contrast> ratios = new TreeMap<>();
+    private Result result(Summary summary, TuningRace race, List<Double> rivals, boolean complete) {
+        Map<Double, CostRatio> ratios = new TreeMap<>();
         race.leader()
                 .ifPresent(leader -> race.points.keySet().stream()
                         .filter(point -> Double.isFinite(race.score(point)))
-                        .forEach(point -> ratios.put(point, Fastest.ratio(point, leader, rivals, race::over))));
+                        .forEach(point ->
+                                ratios.put(point, ComparisonWithBest.ratio(point, leader, rivals, race::over))));
         return new Result(summary, race.points, race.leader(), ratios, complete && isSettled(race, rivals, false));
     }
 
     /** Brings each point to its number of runs. Points keep the order in which they came, and so their settings' indices. */
-    private Summary run(Race race, Map<Double, Integer> wanted, long seed) throws InterruptedException {
+    private Summary run(TuningRace race, Map<Double, Integer> wanted, long seed) throws InterruptedException {
         List<Double> points = List.copyOf(wanted.keySet());
         List<Integer> counts = List.copyOf(wanted.values());
         Experiment experiment = study.of(points.stream().map(range::text).toList(), Collections.max(counts), seed);

@@ -72,7 +72,7 @@ class GuessesTest {
             Reply from ::1: time=4ms¶Reply from ::1: bytes=32 time=? TTL=9 :: d:2 has a time, but not as ping
             """)
     void numbers_that_may_be_no_delays_are_refused(String text, String message) {
-        assertThatThrownBy(() -> Saved.list(folder, text, "ms")).hasMessageContaining(message);
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, "ms")).hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -94,8 +94,9 @@ class GuessesTest {
             percentile,ms¶p5,2¶p20,3¶p50,7                    :: ms :: 2 3 7
             """)
     void labels_and_options_leave_no_doubt(String text, String options, String millis) {
-        assertThat(Saved.shares(Saved.list(folder, text, options)).keySet())
-                .containsExactlyElementsOf(Saved.numbers(millis));
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, options))
+                        .keySet())
+                .containsExactlyElementsOf(SavedDelayFile.numbers(millis));
     }
 
     @ParameterizedTest
@@ -116,7 +117,7 @@ class GuessesTest {
             String text = reply.replace("#", "<1") + "¶" + reply.replace("#", "=8")
                     + "¶@:¶ aa = 3, bb = 2, cc = 1 (33% d)¶ e = 0ms, f = 8ms, g = 4ms";
 
-            assertThat(Saved.list(folder, text.replace("@", host), "").summary())
+            assertThat(SavedDelayFile.list(folder, text.replace("@", host), "").summary())
                     .startsWith("2 pings of " + host + ", round trips halved to one way, 0.25 to 4 ms")
                     .contains("; 1 lost");
         }
@@ -125,13 +126,13 @@ class GuessesTest {
     @ParameterizedTest
     @ValueSource(strings = {"1,2,7¶1,3,9¶2,3,8", "i j d¶0 1 0.7¶0 2 0.9¶1 2 0.8", "0,1,7,0¶1,2,9,0¶2,3,8,0¶3,0,7,0"})
     void a_square_list_of_links_is_not_taken_for_a_matrix(String text) {
-        assertThatThrownBy(() -> Saved.matrix(folder, text, "ms", 3))
+        assertThatThrownBy(() -> SavedDelayFile.matrix(folder, text, "ms", 3))
                 .hasMessageContaining("may have a row for each link");
     }
 
     @Test
     void a_link_without_delay_is_named() {
-        assertThat(Saved.matrix(folder, "0,7,0¶7,0,4¶2,4,0", "ms", 3).summary())
+        assertThat(SavedDelayFile.matrix(folder, "0,7,0¶7,0,4¶2,4,0", "ms", 3).summary())
                 .endsWith("zero, perhaps unmeasured, from p0 to p2");
     }
 
@@ -139,13 +140,13 @@ class GuessesTest {
     void rows_of_places_that_are_not_chosen_may_be_empty() {
         String text = "|site|a|b|¶|c|5|6|¶|d|||¶|a|0|7|¶|b|3|0|";
 
-        assertThat(Saved.links(Saved.matrix(folder, text, "ms, places a b", 2), 2))
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, text, "ms, places a b", 2), 2))
                 .containsExactly(7.0, 3.0);
     }
 
     @Test
     void each_link_draws_from_its_own_samples() {
-        assertThat(Saved.shares(Saved.matrix(folder, "from,to,ms¶a,b,7¶b,a,2¶a,b,¶a,b,4", "", 2)))
+        assertThat(SavedDelayFile.shares(SavedDelayFile.matrix(folder, "from,to,ms¶a,b,7¶b,a,2¶a,b,¶a,b,4", "", 2)))
                 .containsOnlyKeys(4.0, 7.0);
     }
 
@@ -158,14 +159,16 @@ class GuessesTest {
         assertThat(LongStream.range(0, 20)
                         .map(seed -> traced("ns, start random", seed).fate(1, 0, 0)))
                 .containsOnly(7L, 3L, 9L);
-        assertThatThrownBy(
-                        () -> Saved.open(folder, "trace", "p50,2¶p99,7", "ms").read())
+        assertThatThrownBy(() -> SavedDelayFile.open(folder, "trace", "p50,2¶p99,7", "ms")
+                        .read())
                 .hasMessageContaining("no order");
     }
 
     private Faults.Sender traced(String options, long seed) {
-        Links links =
-                Saved.open(folder, "trace", "7¶3¶9", options).read().apply(3).links();
+        Links links = SavedDelayFile.open(folder, "trace", "7¶3¶9", options)
+                .read()
+                .apply(3)
+                .links();
         return Faults.seeded(seed).delay(links.between(0, 1)).from(Pid.of(0), 3);
     }
 }

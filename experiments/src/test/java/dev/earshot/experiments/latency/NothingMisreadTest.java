@@ -50,9 +50,9 @@ class NothingMisreadTest {
                     text.replace(',', ';'),
                     text.replace(',', '→'),
                     layout.contains("C") ? markdown : "Delays¶¶" + text)) {
-                assertThat(Saved.links(Saved.matrix(folder, saved, "ms", 4), 4))
+                assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, saved, "ms", 4), 4))
                         .as(saved)
-                        .isEqualTo(Saved.numbers("7 8 9 7 5 6 8 5 4 9 6 4"));
+                        .isEqualTo(SavedDelayFile.numbers("7 8 9 7 5 6 8 5 4 9 6 4"));
             }
         }
     }
@@ -69,17 +69,18 @@ class NothingMisreadTest {
                 ",,a,x,c¶,far,1,2,3¶,a,,7,8¶,x,7,,9¶,c,8,9,"
             })
     void three_places_have_three_delays(String text) {
-        assertThat(Saved.links(Saved.matrix(folder, text, text.contains("x") ? "ms, places a x c" : "ms", 3), 3))
-                .isEqualTo(Saved.numbers("7 8 7 9 8 9"));
+        assertThat(SavedDelayFile.links(
+                        SavedDelayFile.matrix(folder, text, text.contains("x") ? "ms, places a x c" : "ms", 3), 3))
+                .isEqualTo(SavedDelayFile.numbers("7 8 7 9 8 9"));
     }
 
     @Test
     void a_diagonal_is_not_taken_for_links() {
-        assertThat(Saved.links(Saved.matrix(folder, ",1,7,8¶,,1,9¶,,,1", "ms", 3), 3))
-                .isEqualTo(Saved.numbers("7 8 7 9 8 9"));
-        assertThat(Saved.links(Saved.matrix(folder, "2,1,8¶,2,9¶,,2", "ms", 3), 3))
-                .isEqualTo(Saved.numbers("1 8 1 9 8 9"));
-        assertThatThrownBy(() -> Saved.matrix(folder, "1¶7,1¶8,9,1", "ms", 3))
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, ",1,7,8¶,,1,9¶,,,1", "ms", 3), 3))
+                .isEqualTo(SavedDelayFile.numbers("7 8 7 9 8 9"));
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, "2,1,8¶,2,9¶,,2", "ms", 3), 3))
+                .isEqualTo(SavedDelayFile.numbers("1 8 1 9 8 9"));
+        assertThatThrownBy(() -> SavedDelayFile.matrix(folder, "1¶7,1¶8,9,1", "ms", 3))
                 .hasMessage(
                         "d:1 has 1 number; there is one for each of p0 to p2; if this is a triangle, write 0 on its diagonal");
     }
@@ -89,7 +90,7 @@ class NothingMisreadTest {
         String text =
                 "h: seq=1 time=500 ns¶h: seq=2 time=250 µs¶h: seq=3 time=3 ms¶h: seq=4 time=1.5 s (slow)¶h: seq=5 time=1 min";
 
-        assertThat(Saved.shares(Saved.list(folder, text, "one way")))
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, "one way")))
                 .containsOnlyKeys(0.0005, 0.25, 3.0, 1500.0, 60_000.0);
     }
 
@@ -97,13 +98,13 @@ class NothingMisreadTest {
     void a_line_that_is_no_reply_is_counted_or_refused() {
         String reply = "h: seq=1 time=3 ms¶";
 
-        assertThat(Saved.list(
+        assertThat(SavedDelayFile.list(
                                 folder,
                                 "run: interval=1s¶" + reply + "reset¶" + reply + "h: seq=3 time=?¶done",
                                 "one way")
                         .summary())
                 .isEqualTo("2 pings of h, one way, 3 ms; 2 other lines left out, from line 3 on");
-        assertThatThrownBy(() -> Saved.list(folder, reply + "slow answer took=2 s", ""))
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, reply + "slow answer took=2 s", ""))
                 .hasMessageStartingWith("d:2 has a time");
     }
 
@@ -120,27 +121,30 @@ class NothingMisreadTest {
                 "_field;_value¶up;1¶lag;7¶up;1"
             })
     void mixed_metrics_are_refused(String text) {
-        assertThatThrownBy(() -> Saved.list(folder, text, "ms")).hasMessageContaining("mixes the metrics");
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, "ms")).hasMessageContaining("mixes the metrics");
     }
 
     @Test
     void they_are_refused_also_with_a_column_far_down_and_in_a_table_of_links() {
-        assertThatThrownBy(
-                        () -> Saved.list(folder, "name,value¶" + "rtt,7¶".repeat(2000) + "loss,0", "ms, column value"))
+        assertThatThrownBy(() -> SavedDelayFile.list(
+                        folder, "name,value¶" + "rtt,7¶".repeat(2000) + "loss,0", "ms, column value"))
                 .hasMessage(
                         "d mixes the metrics rtt, loss in column name; add the option 'metric NAME' to choose one, or 'metric all' if all are delays in one unit");
         String links = "from,to,kind,value¶a,b,rtt,7¶a,b,mbps,900";
-        assertThatThrownBy(() -> Saved.matrix(folder, links, "ms", 2)).hasMessageContaining("mixes the metrics");
-        assertThat(Saved.links(Saved.matrix(folder, links, "ms, metric rtt", 2), 2))
+        assertThatThrownBy(() -> SavedDelayFile.matrix(folder, links, "ms", 2))
+                .hasMessageContaining("mixes the metrics");
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, links, "ms, metric rtt", 2), 2))
                 .containsExactly(7.0, 7.0);
     }
 
     @Test
     void an_option_chooses_the_metric() {
-        assertThat(Saved.list(folder, MIXED, "ms, metric call_duration").summary())
+        assertThat(SavedDelayFile.list(folder, MIXED, "ms, metric call_duration")
+                        .summary())
                 .isEqualTo("2 delays in column value, one way, 7 to 9 ms; 2 rows of other metrics left out");
-        assertThat(Saved.list(folder, MIXED, "ms, metric all").summary()).endsWith("7 to 900 ms");
-        assertThatThrownBy(() -> Saved.list(folder, MIXED, "ms, metric call"))
+        assertThat(SavedDelayFile.list(folder, MIXED, "ms, metric all").summary())
+                .endsWith("7 to 900 ms");
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, MIXED, "ms, metric call"))
                 .hasMessage("d has no row of the metric 'call'; line 2 has [1] bytes_in, [2] 900");
     }
 
@@ -155,17 +159,19 @@ class NothingMisreadTest {
                 "value,result¶7,ok¶9,error"
             })
     void other_labels_are_no_metrics(String text) {
-        assertThat(Saved.shares(Saved.list(folder, text, "ms"))).containsOnlyKeys(7.0, 9.0);
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, "ms")))
+                .containsOnlyKeys(7.0, 9.0);
     }
 
     @Test
     void a_column_of_units_applies_to_its_rows() {
         String list = "metric,value,unit¶rtt,7000,us¶size,900,B¶rtt,9,ms";
 
-        assertThat(Saved.shares(Saved.list(folder, list, "ms, metric rtt"))).containsOnlyKeys(7.0, 9.0);
-        assertThat(Saved.shares(Saved.list(folder, list, "unit ms, metric rtt")))
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, list, "ms, metric rtt")))
+                .containsOnlyKeys(7.0, 9.0);
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, list, "unit ms, metric rtt")))
                 .containsOnlyKeys(7000.0, 9.0);
-        assertThat(Saved.links(Saved.matrix(folder, "from,to,delay,unit¶a,b,7000,us", "ms", 2), 2))
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, "from,to,delay,unit¶a,b,7000,us", "ms", 2), 2))
                 .containsExactly(7.0, 7.0);
     }
 }

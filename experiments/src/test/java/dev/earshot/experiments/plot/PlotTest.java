@@ -161,8 +161,9 @@ class PlotTest {
     }
 
     private static Rectangle2D box(Element text) {
-        double size = text.hasAttribute("font-size") ? number(text, "font-size") : Labels.SIZE;
-        double width = Labels.width(text.getTextContent(), size) * (text.hasAttribute("font-weight") ? Labels.BOLD : 1);
+        double size = text.hasAttribute("font-size") ? number(text, "font-size") : TextWidths.SIZE;
+        double width = TextWidths.width(text.getTextContent(), size)
+                * (text.hasAttribute("font-weight") ? TextWidths.BOLD : 1);
         double before = width * List.of("start", "middle", "end").indexOf(text.getAttribute("text-anchor")) / 2;
         double x = number(text, "x");
         double y = number(text, "y");

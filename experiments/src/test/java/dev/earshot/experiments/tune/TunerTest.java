@@ -8,8 +8,8 @@ import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
-import dev.earshot.experiments.statistics.Contrast.Verdict;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
@@ -27,7 +27,7 @@ class TunerTest {
             return Toys.read(
                     "protocol: ToyLastVoting\ntimeout: 9s\nrepetitions: " + repetitions + "\ndelay: " + delays);
         };
-        return new Tuner(study, Range.of("1.0..1000"), Statistic.MEAN, 0.05, 2, () -> {}).search(200, 0);
+        return new Tuner(study, TuningRange.of("1.0..1000"), LatencyStatistic.MEAN, 0.05, 2, () -> {}).search(200, 0);
     }
 
     private static double valley(double point, double bottom) {
@@ -61,7 +61,7 @@ class TunerTest {
     }
 
     private static List<String> points(String text, int count) {
-        Range range = Range.of(text);
+        TuningRange range = TuningRange.of(text);
         return range.points(range.low(), range.high(), count).stream()
                 .map(range::text)
                 .toList();
@@ -116,7 +116,8 @@ class TunerTest {
         int confirmed = 0;
         int wrong = 0;
         for (int seed = 8000; seed < 8100; seed++) {
-            Tuner.Result result = new Tuner(new Retries(), Range.of("1ms..1s"), Statistic.MEAN, 0.05, 1, () -> {})
+            Tuner.Result result = new Tuner(
+                            new Retries(), TuningRange.of("1ms..1s"), LatencyStatistic.MEAN, 0.05, 1, () -> {})
                     .search(100_000, seed);
             confirmed += result.confirmed() ? 1 : 0;
             wrong += result.ratios().entrySet().stream()

@@ -2,8 +2,8 @@ package dev.earshot.maven;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.ClassPathLoader;
-import dev.earshot.specs.loading.CompiledProtocols;
-import dev.earshot.specs.loading.CompiledProtocols.Found;
+import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.loading.ProtocolScanner.Found;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -27,7 +27,7 @@ final class ProtocolClasses {
         URL[] places =
                 classPath.stream().map(Path::of).map(ClassPathLoader::url).toArray(URL[]::new);
         try (ClassPathLoader loader = new ClassPathLoader("project", places, RoundProcess.class.getClassLoader())) {
-            return CompiledProtocols.in(List.of(classes), loader, name -> true);
+            return ProtocolScanner.in(List.of(classes), loader, name -> true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

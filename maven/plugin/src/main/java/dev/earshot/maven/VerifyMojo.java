@@ -3,9 +3,9 @@ package dev.earshot.maven;
 import dev.earshot.cli.Shell;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
-import dev.earshot.specs.loading.CompiledProtocols;
-import dev.earshot.specs.loading.CompiledProtocols.Found;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.loading.ProtocolScanner.Found;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.report.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -140,7 +140,7 @@ public final class VerifyMojo extends AbstractMojo {
         for (Found each : found) {
             String name = each.name();
             if (protocols.stream()
-                    .noneMatch(given -> given.equals(name) || CompiledProtocols.hasSimpleName(name, given))) {
+                    .noneMatch(given -> given.equals(name) || ProtocolScanner.hasSimpleName(name, given))) {
                 getLog().info(leftOut(name, "it is not in <protocols>"));
             }
         }
@@ -170,7 +170,7 @@ public final class VerifyMojo extends AbstractMojo {
         arguments.addAll(names);
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         arguments.addAll(List.of("--format", format, "--out", out.getPath()));
-        arguments.addAll(List.of("--launcher", Launcher.ofBuild(directory.toPath())));
+        arguments.addAll(List.of("--launcher", LauncherScript.ofBuild(directory.toPath())));
         if (noInfer) {
             arguments.add("--no-infer");
         }
@@ -180,9 +180,9 @@ public final class VerifyMojo extends AbstractMojo {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));
-        Printed printed = Printed.of(Launcher.portable(text(answer), directory.toPath()));
+        VerifyOutput printed = VerifyOutput.of(LauncherScript.portable(text(answer), directory.toPath()));
         for (String line : printed.passing()) {
-            if (Printed.isWarning(line)) {
+            if (VerifyOutput.isWarning(line)) {
                 getLog().warn(line);
             } else {
                 getLog().info(line);

@@ -34,13 +34,13 @@ class EditsNoticedTest {
         int edits = 0;
         int tried = 0;
         int noticed = 0;
-        List<Edit> missed = new ArrayList<>();
+        List<InstructionEdit> missed = new ArrayList<>();
         for (Entry entry : Catalog.entries()) {
             Map<String, Integer> parameters = entry.defaults(n);
             Protocol<?> original = Protocol.of(entry.type(), parameters);
             Identity before = Identity.of("g", n, 1, original, Integer.class);
             List<String> reference = new ArrayList<>();
-            for (Edit edit : Edit.all(entry)) {
+            for (InstructionEdit edit : InstructionEdit.all(entry)) {
                 if (edits++ % everyNth != 0) {
                     continue;
                 }

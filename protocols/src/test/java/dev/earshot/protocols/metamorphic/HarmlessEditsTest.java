@@ -29,21 +29,23 @@ class HarmlessEditsTest {
                 .toList();
         Map<String, Long> efforts = new HashMap<>();
         List<String> missed = new ArrayList<>();
-        try (Compiled compiled = new Compiled(
+        try (CompiledVariants compiled = new CompiledVariants(
                 Stream.concat(originals.stream(), variants.stream()).toList(), folder)) {
             for (Variant original : originals) {
-                List<Proof> proofs = Proof.of(compiled.protocol(original));
-                assertThat(Proof.areProved(proofs)).as(original.name()).isTrue();
-                efforts.put(original.algorithm(), Proof.effort(proofs));
+                List<ObligationProof> proofs = ObligationProof.of(compiled.protocol(original));
+                assertThat(ObligationProof.areProved(proofs))
+                        .as(original.name())
+                        .isTrue();
+                efforts.put(original.algorithm(), ObligationProof.effort(proofs));
             }
             for (Variant variant : variants) {
-                List<Proof> proofs = Proof.of(compiled.protocol(variant));
+                List<ObligationProof> proofs = ObligationProof.of(compiled.protocol(variant));
                 long before = efforts.get(variant.algorithm());
-                if (!Proof.areProved(proofs)) {
+                if (!ObligationProof.areProved(proofs)) {
                     missed.add(variant.name() + " leaves open "
                             + proofs.get(proofs.size() - 1).sequent().name());
-                } else if (Proof.effort(proofs) > 3 * before) {
-                    missed.add(variant.name() + " takes " + Proof.effort(proofs) + " units for " + before);
+                } else if (ObligationProof.effort(proofs) > 3 * before) {
+                    missed.add(variant.name() + " takes " + ObligationProof.effort(proofs) + " units for " + before);
                 }
             }
         }
@@ -54,12 +56,12 @@ class HarmlessEditsTest {
     @Test
     void guards_tallies_and_records_keep_the_proof() throws IOException {
         assertThat(missed(List.of(
-                        Variant.of("OneThird", Edit.GUARD, Edit.INTEGER),
-                        Variant.of("OneThird", Edit.RECORD, Edit.REORDER, Edit.DIVIDE),
-                        Variant.of("OneThird", Edit.LOOP, Edit.UNUSED),
-                        Variant.of("WriteOnce", Edit.LOOP, Edit.OPTIONAL),
-                        Variant.of("LastVoting", Edit.RECORD, Edit.SPLIT),
-                        Variant.of("FastByzantine", Edit.GUARD))))
+                        Variant.of("OneThird", SourceEdit.GUARD, SourceEdit.INTEGER),
+                        Variant.of("OneThird", SourceEdit.RECORD, SourceEdit.REORDER, SourceEdit.DIVIDE),
+                        Variant.of("OneThird", SourceEdit.LOOP, SourceEdit.UNUSED),
+                        Variant.of("WriteOnce", SourceEdit.LOOP, SourceEdit.OPTIONAL),
+                        Variant.of("LastVoting", SourceEdit.RECORD, SourceEdit.SPLIT),
+                        Variant.of("FastByzantine", SourceEdit.GUARD))))
                 .isEmpty();
     }
 
@@ -81,12 +83,12 @@ class HarmlessEditsTest {
     @Test
     void no_edit_hides_a_bug() throws IOException {
         List<Variant> broken = Variant.ALGORITHMS.stream()
-                .flatMap(it -> Stream.of(Variant.of(it, Edit.BUG), Variant.of(it, Edit.values())))
+                .flatMap(it -> Stream.of(Variant.of(it, SourceEdit.BUG), Variant.of(it, SourceEdit.values())))
                 .toList();
-        try (Compiled compiled = new Compiled(broken, folder)) {
+        try (CompiledVariants compiled = new CompiledVariants(broken, folder)) {
             for (Variant variant : broken) {
-                List<Proof> proofs = Proof.of(compiled.protocol(variant));
-                Proof last = proofs.get(proofs.size() - 1);
+                List<ObligationProof> proofs = ObligationProof.of(compiled.protocol(variant));
+                ObligationProof last = proofs.get(proofs.size() - 1);
 
                 assertThat(last.outcome()).as(variant.name()).isInstanceOf(Outcome.Refuted.class);
             }

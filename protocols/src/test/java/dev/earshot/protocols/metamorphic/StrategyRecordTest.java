@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,16 +20,16 @@ import org.junit.jupiter.api.Test;
 /** Writes to {@code target/strategies.tsv} which strategy proves what in the catalogue, and what fails without it. */
 @Tag("heavy")
 class StrategyRecordTest {
-    private record Use(String algorithm, Proof proof) {}
+    private record Use(String algorithm, ObligationProof proof) {}
 
     @Test
     void every_proof_is_credited_to_its_strategies() throws IOException {
-        Map<Strategy, List<Use>> uses = new LinkedHashMap<>();
-        Strategy.TABLE.forEach(strategy -> uses.put(strategy, new ArrayList<>()));
+        Map<ProofStrategy, List<Use>> uses = new LinkedHashMap<>();
+        ProofStrategy.TABLE.forEach(strategy -> uses.put(strategy, new ArrayList<>()));
         for (var entry : Catalog.entries().stream()
                 .filter(it -> it.unproved().isEmpty() && !Sequence.class.isAssignableFrom(it.type()))
                 .toList()) {
-            for (Proof proof : Proof.of(entry.load(4, Map.of()))) {
+            for (ObligationProof proof : ObligationProof.of(entry.load(4, Map.of()))) {
                 assertThat(proof.outcome())
                         .as(entry.name() + ": " + proof.sequent().name())
                         .isInstanceOfSatisfying(
@@ -44,9 +44,9 @@ class StrategyRecordTest {
         Files.write(Path.of("target/strategies.tsv"), rows);
     }
 
-    private static String row(Strategy strategy, List<Use> uses) {
+    private static String row(ProofStrategy strategy, List<Use> uses) {
         // the first strategies are there for speed; later ones repeat them with more effort
-        String needed = strategy.stage() == Strategy.Stage.FIRST
+        String needed = strategy.stage() == ProofStrategy.Stage.FIRST
                 ? "not tried"
                 : uses.stream()
                         .filter(it -> it.proof().needs(strategy))

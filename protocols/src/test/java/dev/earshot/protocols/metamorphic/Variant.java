@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * An algorithm with some edits. Its template is Java in which {@code #EDIT(a ~ b)} stands for b with that edit and for a
  * without. The other names after a {@code #} are defined in {@code macros.txt}.
  */
-record Variant(String algorithm, Set<Edit> edits) {
+record Variant(String algorithm, Set<SourceEdit> edits) {
     static final List<String> ALGORITHMS = List.of(
             "OneThird",
             "Ate",
@@ -42,23 +42,23 @@ record Variant(String algorithm, Set<Edit> edits) {
             .map(line -> line.split(" = ", 2))
             .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
 
-    static Variant of(String algorithm, Edit... edits) {
+    static Variant of(String algorithm, SourceEdit... edits) {
         return new Variant(algorithm, Set.of(edits));
     }
 
     /** Different variants: each harmless edit that changes the source, then all together, then random subsets. */
     static List<Variant> sample(String algorithm, int count, long seed) {
         String original = of(algorithm).expanded();
-        List<Edit> effective = Arrays.stream(Edit.values())
-                .filter(edit ->
-                        edit != Edit.BUG && !of(algorithm, edit).expanded().equals(original))
+        List<SourceEdit> effective = Arrays.stream(SourceEdit.values())
+                .filter(edit -> edit != SourceEdit.BUG
+                        && !of(algorithm, edit).expanded().equals(original))
                 .toList();
         Set<Variant> variants = new LinkedHashSet<>();
         effective.forEach(edit -> variants.add(of(algorithm, edit)));
         variants.add(new Variant(algorithm, Set.copyOf(effective)));
         Random random = new Random(seed);
         while (variants.size() < Math.min(count, (1 << effective.size()) - 1)) {
-            Set<Edit> edits =
+            Set<SourceEdit> edits =
                     effective.stream().filter(any -> random.nextBoolean()).collect(Collectors.toSet());
             if (!edits.isEmpty()) {
                 variants.add(new Variant(algorithm, edits));
@@ -97,7 +97,7 @@ record Variant(String algorithm, Set<Edit> edits) {
     private String call(String name, List<String> arguments) {
         String body = MACROS.get(name);
         if (body == null) {
-            return arguments.get(edits.contains(Edit.valueOf(name)) ? 1 : 0);
+            return arguments.get(edits.contains(SourceEdit.valueOf(name)) ? 1 : 0);
         }
         for (int i = 0; i < arguments.size(); i++) {
             body = body.replace("$" + (i + 1), arguments.get(i));

@@ -38,7 +38,7 @@ class AllMutantsTest {
                         .orElseThrow()
                         .model()));
         List<Mutant> mutants = judge.mutants();
-        RecordedFates fates = new RecordedFates(entry.name());
+        SurvivingMutants fates = new SurvivingMutants(entry.name());
         // each algorithm starts at another slice, or the first slices would be the longest
         for (int i = (slice + Catalog.entries().indexOf(entry)) % SLICES; i < mutants.size(); i += SLICES) {
             fates.put(mutants.get(i).name(), judge.judge(mutants.get(i)));

@@ -26,7 +26,7 @@ class MutationTest {
     @ParameterizedTest
     @ValueSource(strings = {"UniformVoting", "FloodMin"})
     void of_a_sample_of_mutants_only_those_with_a_reason_are_proved(String name) {
-        RecordedFates recorded = new RecordedFates(name);
+        SurvivingMutants recorded = new SurvivingMutants(name);
         Judge judge = new Judge(read(name));
         List<Mutant> mutants = judge.mutants();
         int refuted = 0;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.stall.Adversity;
-import dev.earshot.experiments.stall.Fate;
-import dev.earshot.experiments.stall.WorstSearch;
+import dev.earshot.experiments.stall.FaultSchedule;
+import dev.earshot.experiments.stall.ScheduleOutcome;
+import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
@@ -94,13 +94,13 @@ class PromiseTest {
         return streaks >= 2;
     }
 
-    private static Fate fate(Setting base, Adversity schedule) {
+    private static ScheduleOutcome fate(Setting base, FaultSchedule schedule) {
         Parameters parameters = Schedules.trial(base).setting(schedule).parameters();
         Simulation<Restless> simulation = parameters.simulation(RESTLESS, parameters.draw(0), new SplittableRandom(0));
         Episode<Restless> episode = Episode.start(simulation, RESTLESS, 1, schedule.inputs());
         while (simulation.advance(schedule.stableAt())) {
             if (simulation.messages() > 20_000) {
-                return Fate.of(Fate.Kind.SKIPPED);
+                return ScheduleOutcome.of(ScheduleOutcome.Kind.SKIPPED);
             }
         }
         int from = episode.record().rounds();
@@ -110,16 +110,16 @@ class PromiseTest {
                 // until the next look
             }
             if (isKept(episode.record(), PidSet.all(schedule.n()).minus(schedule.crashed()), from)) {
-                return new Fate(Fate.Kind.DECIDED, nanos);
+                return new ScheduleOutcome(ScheduleOutcome.Kind.DECIDED, nanos);
             }
         }
-        return Fate.of(Fate.Kind.STALLED);
+        return ScheduleOutcome.of(ScheduleOutcome.Kind.STALLED);
     }
 
     /** The crashes are those that LastVoting tolerates: any minority. */
-    private static WorstSearch.Found search(int n, int boundMillis, int count, String... lines) {
+    private static WorstScheduleSearch.Found search(int n, int boundMillis, int count, String... lines) {
         Setting base = Schedules.setting(RESTLESS, n, lines);
-        return new WorstSearch(
+        return new WorstScheduleSearch(
                         Schedules.all(Schedules.setting("LastVoting", n), boundMillis),
                         it -> fate(base, it),
                         () -> false)
@@ -127,9 +127,9 @@ class PromiseTest {
     }
 
     private static void check(int n, int boundMillis, int count, String timeout) {
-        WorstSearch.Found found = search(n, boundMillis, count, "timeout: " + timeout, "limit: 600s");
+        WorstScheduleSearch.Found found = search(n, boundMillis, count, "timeout: " + timeout, "limit: 600s");
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(Fate.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
         assertThat(found.tried()).isEqualTo(count);
     }
 
@@ -163,7 +163,7 @@ class PromiseTest {
         assertThat(search(4, 960, 400, "timeout: backoff(100ms, 2, 2s, 0.5)", "limit: 600s")
                         .fate()
                         .kind())
-                .isEqualTo(Fate.Kind.STALLED);
+                .isEqualTo(ScheduleOutcome.Kind.STALLED);
     }
 
     @Tag("medium")
@@ -172,6 +172,6 @@ class PromiseTest {
         assertThat(search(3, 960, 40, "timeout: 2s", "rules: 0.5", "limit: 20s")
                         .fate()
                         .kind())
-                .isEqualTo(Fate.Kind.STALLED);
+                .isEqualTo(ScheduleOutcome.Kind.STALLED);
     }
 }

@@ -2,7 +2,7 @@ package dev.earshot.protocols.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.protocols.simulation.Edit;
+import dev.earshot.protocols.simulation.BytecodeEdit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.stream.Stream;
@@ -18,37 +18,58 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 
-/** Each {@link Witness} passes, and fails in a runtime without its rule. */
+/** Each {@link ProgressRuleWitness} passes, and fails in a runtime without its rule. */
 class RuleMutantsTest {
     static Stream<Arguments> mutants() {
         return Stream.of(
-                Arguments.of("progress.Pace", "hasTakenTooLong", false, Witness.TWO_SITES),
-                Arguments.of("progress.Blocks", "contains", false, Witness.ROUNDS_CLOSE_TOO_EARLY),
-                Arguments.of("progress.Fallback", "isComplete", true, Witness.TWO_SITES),
-                Arguments.of("progress.Fallback", "isHopeful", false, Witness.DEAD_COORDINATORS_AFTER_AN_OUTAGE),
-                Arguments.of("progress.Fallback", "hasQuorum", true, Witness.UNHEARD_AMONG_LIARS),
-                Arguments.of("progress.Regime", "boundsLiars", false, Witness.LIAR_WITH_A_FAST_CLOCK),
-                Arguments.of("progress.Regime", "announcesAlways", false, Witness.SYNCHRONOUS_WITH_NOTHING_TO_SEND),
-                Arguments.of("progress.SynchronousRounds", "isTimed", false, Witness.SYNCHRONOUS_WITH_A_SLOW_LINK),
-                Arguments.of("progress.Retention", "mayLeave", true, Witness.RESTART_DURING_AN_OUTAGE),
-                Arguments.of("progress.Retention", "isWanted", false, Witness.LEFT_BEHIND_AND_THEN_NEEDED),
-                Arguments.of("progress.Fallback", "repeatsTo", true, Witness.QUEUES_AFTER_A_PAUSE),
-                Arguments.of("core.RoundMachine", "owesResult", false, Witness.DECIDED_PROCESSES_MUST_TELL));
+                Arguments.of("progress.ProgressState", "hasTakenTooLong", false, ProgressRuleWitness.TWO_SITES),
+                Arguments.of(
+                        "progress.TimedPhaseSchedule", "contains", false, ProgressRuleWitness.ROUNDS_CLOSE_TOO_EARLY),
+                Arguments.of("progress.TimedFallback", "isComplete", true, ProgressRuleWitness.TWO_SITES),
+                Arguments.of(
+                        "progress.TimedFallback",
+                        "isHopeful",
+                        false,
+                        ProgressRuleWitness.DEAD_COORDINATORS_AFTER_AN_OUTAGE),
+                Arguments.of("progress.TimedFallback", "hasQuorum", true, ProgressRuleWitness.UNHEARD_AMONG_LIARS),
+                Arguments.of(
+                        "progress.ProgressRules", "boundsLiars", false, ProgressRuleWitness.LIAR_WITH_A_FAST_CLOCK),
+                Arguments.of(
+                        "progress.ProgressRules",
+                        "announcesAlways",
+                        false,
+                        ProgressRuleWitness.SYNCHRONOUS_WITH_NOTHING_TO_SEND),
+                Arguments.of(
+                        "progress.SynchronousRounds",
+                        "isTimed",
+                        false,
+                        ProgressRuleWitness.SYNCHRONOUS_WITH_A_SLOW_LINK),
+                Arguments.of(
+                        "progress.MessageRetention", "mayLeave", true, ProgressRuleWitness.RESTART_DURING_AN_OUTAGE),
+                Arguments.of(
+                        "progress.MessageRetention",
+                        "isWanted",
+                        false,
+                        ProgressRuleWitness.LEFT_BEHIND_AND_THEN_NEEDED),
+                Arguments.of("progress.TimedFallback", "repeatsTo", true, ProgressRuleWitness.QUEUES_AFTER_A_PAUSE),
+                Arguments.of(
+                        "core.RoundMachine", "owesResult", false, ProgressRuleWitness.DECIDED_PROCESSES_MUST_TELL));
     }
 
     @Tag("medium")
     @ParameterizedTest
     @EnumSource
-    void the_run_is_decided_in_time(Witness witness) {
-        assertThat(Witness.passes(witness.name())).isTrue();
+    void the_run_is_decided_in_time(ProgressRuleWitness witness) {
+        assertThat(ProgressRuleWitness.passes(witness.name())).isTrue();
     }
 
     @Tag("medium")
     @ParameterizedTest
     @MethodSource("mutants")
-    void it_is_not_if_a_method_gives_a_constant(String type, String method, boolean value, Witness witness)
+    void it_is_not_if_a_method_gives_a_constant(String type, String method, boolean value, ProgressRuleWitness witness)
             throws ReflectiveOperationException {
-        Class<?> mutated = new Mutated("dev.earshot.runtime." + type, method, value).loadClass(Witness.class.getName());
+        Class<?> mutated = new Mutated("dev.earshot.runtime." + type, method, value)
+                .loadClass(ProgressRuleWitness.class.getName());
 
         assertThat(mutated.getMethod("passes", String.class).invoke(null, witness.name()))
                 .isEqualTo(false);
@@ -69,7 +90,10 @@ class RuleMutantsTest {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (Stream.of("dev.earshot.runtime.", "dev.earshot.experiments.", Witness.class.getPackageName())
+            if (Stream.of(
+                            "dev.earshot.runtime.",
+                            "dev.earshot.experiments.",
+                            ProgressRuleWitness.class.getPackageName())
                     .noneMatch(name::startsWith)) {
                 return super.loadClass(name, resolve);
             }
@@ -88,7 +112,7 @@ class RuleMutantsTest {
         private byte[] mutated(byte[] original) {
             ClassNode type = new ClassNode();
             new ClassReader(original).accept(type, ClassReader.SKIP_FRAMES);
-            Edit.returns(value)
+            BytecodeEdit.returns(value)
                     .apply(
                             type.methods.stream()
                                     .filter(it -> it.name.equals(method))

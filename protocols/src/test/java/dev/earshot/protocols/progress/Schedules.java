@@ -5,10 +5,10 @@ import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.run.SingleInstance;
-import dev.earshot.experiments.stall.Adversities;
+import dev.earshot.experiments.stall.FaultScheduleRunner;
+import dev.earshot.experiments.stall.FaultScheduleSpace;
 import dev.earshot.experiments.stall.Outage;
-import dev.earshot.experiments.stall.SimulatedTrial;
-import dev.earshot.experiments.stall.WorstSearch;
+import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
@@ -45,9 +45,9 @@ final class Schedules {
         return SingleInstance.run(setting, setting.protocol(), 0, inputs, () -> false);
     }
 
-    static Adversities all(Setting setting, int boundMillis) {
+    static FaultScheduleSpace all(Setting setting, int boundMillis) {
         List<Object> inputs = setting.protocol().someInputs(setting.parameters().n());
-        return new Adversities(
+        return new FaultScheduleSpace(
                 setting.protocol(),
                 inputs,
                 inputs,
@@ -56,11 +56,12 @@ final class Schedules {
                 setting.parameters().network().adversary().lies().liars());
     }
 
-    static SimulatedTrial<?> trial(Setting setting) {
-        return new SimulatedTrial<>(setting, setting.protocol(), 0, () -> false);
+    static FaultScheduleRunner<?> trial(Setting setting) {
+        return new FaultScheduleRunner<>(setting, setting.protocol(), 0, () -> false);
     }
 
-    static WorstSearch.Found search(Setting setting, int boundMillis, long seed, int count) {
-        return new WorstSearch(all(setting, boundMillis), trial(setting), () -> false).run(seed, count, tried -> {});
+    static WorstScheduleSearch.Found search(Setting setting, int boundMillis, long seed, int count) {
+        return new WorstScheduleSearch(all(setting, boundMillis), trial(setting), () -> false)
+                .run(seed, count, tried -> {});
     }
 }

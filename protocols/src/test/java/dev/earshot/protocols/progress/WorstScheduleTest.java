@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.SingleInstance;
-import dev.earshot.experiments.stall.Adversity;
-import dev.earshot.experiments.stall.Fate.Kind;
+import dev.earshot.experiments.stall.FaultSchedule;
 import dev.earshot.experiments.stall.Outage;
-import dev.earshot.experiments.stall.WorstSearch;
-import dev.earshot.experiments.stall.WorstSearch.Found;
+import dev.earshot.experiments.stall.ScheduleOutcome.Kind;
+import dev.earshot.experiments.stall.WorstScheduleSearch;
+import dev.earshot.experiments.stall.WorstScheduleSearch.Found;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.Spec;
 import java.time.Duration;
@@ -115,7 +115,7 @@ class WorstScheduleTest {
         Setting former = setting("OneThirdRule", 5, "rules: 0.5", "limit: 20s");
 
         Found found = search(former, 40, 0, 2_000);
-        Adversity worst = found.worst();
+        FaultSchedule worst = found.worst();
         SingleInstance<?> again = Schedules.run(Schedules.trial(former).setting(worst), worst.inputs());
 
         assertThat(found.fate().kind()).isEqualTo(Kind.STALLED);
@@ -147,8 +147,8 @@ class WorstScheduleTest {
     @Test
     void the_schedules_have_every_outage_and_keep_to_the_bound_and_the_tolerated_crashes() {
         Setting setting = setting("LastVoting", 5);
-        List<Adversity> seen = new ArrayList<>();
-        new WorstSearch(
+        List<FaultSchedule> seen = new ArrayList<>();
+        new WorstScheduleSearch(
                         Schedules.all(setting, 40),
                         Schedules.trial(setting).compose(it -> {
                             seen.add(it);

@@ -2,7 +2,7 @@ package dev.earshot.protocols.simulation;
 
 import dev.earshot.protocols.Catalog;
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.runtime.node.Blueprint;
+import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ enum Algorithm {
     private record Key(int n, int groups, Class<?> values) {}
 
     /** Each of these costs more than many runs. They belong to one thread. */
-    private final Map<Key, Blueprint<?>> blueprints = new HashMap<>();
+    private final Map<Key, GroupDefinition<?>> blueprints = new HashMap<>();
 
     private Protocol<?> protocol;
     /** Members only compare it, so one serves all groups. */
@@ -40,12 +40,12 @@ enum Algorithm {
         return n > (this == ONE_THIRD_RULE ? 3 : 2);
     }
 
-    Blueprint<?> blueprint(int n, int groups, Class<?> values) {
+    GroupDefinition<?> blueprint(int n, int groups, Class<?> values) {
         if (protocol == null) {
             protocol = Catalog.find(title).orElseThrow().load(3, Map.of());
             identity = Identity.of("simulated", 5, 3, protocol, Integer.class);
         }
         return blueprints.computeIfAbsent(
-                new Key(n, groups, values), key -> new Blueprint<>(identity, n, groups, protocol, values, false));
+                new Key(n, groups, values), key -> new GroupDefinition<>(identity, n, groups, protocol, values, false));
     }
 }

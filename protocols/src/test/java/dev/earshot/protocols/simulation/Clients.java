@@ -1,6 +1,6 @@
 package dev.earshot.protocols.simulation;
 
-import static dev.earshot.protocols.simulation.Agenda.MILLISECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.MILLISECOND;
 
 import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.protocols.simulation.Violation.Check;
@@ -103,7 +103,7 @@ final class Clients {
         boolean[] answered = {false};
         submit(host, host, name, reply -> {
             world.transcript.say(() -> "p" + host.index + " replies for " + name + ": " + Coverage.name(reply.kind())
-                    + (reply.value() == null ? "" : " " + Entries.show(reply.value())));
+                    + (reply.value() == null ? "" : " " + BatchEntryReader.show(reply.value())));
             if (answered[0] || reply.group() != name.group() || reply.instance() != name.number()) {
                 world.safety.fail(Check.REPLIES, "a proposal for " + name + " gets the extra reply " + reply);
             }
@@ -116,8 +116,8 @@ final class Clients {
     private void submit(Host through, Host target, Name name, Consumer<Reply> asker) {
         if (through.isUp()) {
             Object input = input();
-            world.transcript.say(() -> "client -> p" + through.index + ": " + name + " input " + Entries.show(input)
-                    + (through == target ? "" : " for p" + target.index));
+            world.transcript.say(() -> "client -> p" + through.index + ": " + name + " input "
+                    + BatchEntryReader.show(input) + (through == target ? "" : " for p" + target.index));
             world.safety.proposed(name.group(), name.number(), input);
             through.request(new Frame.Input(target.index, name.group(), name.number(), input), asker);
         }

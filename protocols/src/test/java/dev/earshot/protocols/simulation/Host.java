@@ -4,10 +4,10 @@ import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.protocols.simulation.Network.Packet;
 import dev.earshot.protocols.simulation.Violation.Check;
 import dev.earshot.runtime.core.RefusedException;
-import dev.earshot.runtime.node.Blueprint;
+import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
+import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
-import dev.earshot.runtime.node.Ports;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The computer of one member. It runs the turns of a {@link NodeMachine}, as the thread of a deployed member does. */
-final class Host implements Ports {
+final class Host implements NodePorts {
     private static final long NEVER = Long.MAX_VALUE;
 
     private record Request(Frame.Input input, Consumer<Reply> asker) {}
@@ -77,7 +77,7 @@ final class Host implements Ports {
             return false;
         }
         for (MemberStatus.Peer peer : status.peers()) {
-            if (statusTime - peer.silentMillis() * Agenda.MILLISECOND < time) {
+            if (statusTime - peer.silentMillis() * VirtualEventQueue.MILLISECOND < time) {
                 return false;
             }
         }
@@ -106,7 +106,7 @@ final class Host implements Ports {
             world.count(Path.UPGRADE);
             say("speaks wire 2 from now on");
         }
-        Blueprint<?> blueprint = upgraded ? world.blueprint : world.blueprint.speaking(1);
+        GroupDefinition<?> blueprint = upgraded ? world.blueprint : world.blueprint.speaking(1);
         guarded(() -> {
             machine = new NodeMachine<>(
                     blueprint, settings, scenario.journals() ? disk : null, world.dice.split(), this, null);
@@ -255,7 +255,7 @@ final class Host implements Ports {
 
     private List<Frame.Messages> messagesOf(byte[] bytes) {
         List<Frame.Messages> all = new ArrayList<>(1);
-        if (!Entries.isHello(bytes)) {
+        if (!BatchEntryReader.isHello(bytes)) {
             for (Frame.Part part : world.decode(bytes).parts()) {
                 if (part instanceof Frame.Messages messages) {
                     all.add(messages);

@@ -1,7 +1,7 @@
 package dev.earshot.protocols.simulation;
 
-import static dev.earshot.protocols.simulation.Agenda.MILLISECOND;
-import static dev.earshot.protocols.simulation.Agenda.SECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.MILLISECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.SECOND;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ final class Nemesis {
             List.of(Fault.LOSS, Fault.DUPLICATION, Fault.REORDERING, Fault.LONG_DELAY);
 
     private final World world;
-    private final Dice dice;
+    private final SeededRandom dice;
     private final List<Fault> faults;
     private int stepsLeft;
     private int overloadsLeft;

@@ -1,7 +1,7 @@
 package dev.earshot.protocols.simulation;
 
-import static dev.earshot.protocols.simulation.Agenda.MILLISECOND;
-import static dev.earshot.protocols.simulation.Agenda.SECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.MILLISECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.SECOND;
 
 import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.runtime.wire.Frame;
@@ -21,7 +21,7 @@ final class Network {
     record Packet(int from, int to, byte[] bytes, List<Frame.Messages> messages, int start, int version) {}
 
     private final World world;
-    private final Dice dice;
+    private final SeededRandom dice;
     /** These are by link: sender * n + receiver. */
     private final long[] cutUntil;
 
@@ -127,6 +127,6 @@ final class Network {
 
     private String describe(Packet packet, String fate) {
         return "p" + packet.from() + " -> p" + packet.to() + " " + fate + ": "
-                + Entries.show(world.decode(packet.bytes()));
+                + BatchEntryReader.show(world.decode(packet.bytes()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.earshot.protocols.simulation;
 
-import static dev.earshot.protocols.simulation.Agenda.MILLISECOND;
-import static dev.earshot.protocols.simulation.Agenda.SECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.MILLISECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.SECOND;
 
 import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.protocols.simulation.SimulatedDisk.Image;

@@ -13,12 +13,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation catches bugs that are planted in the bytecode of a member. */
 class PlantedBugsTest {
-    private static final PlantedMembers MEMBERS = new PlantedMembers();
+    private static final PlantedBugLoader MEMBERS = new PlantedBugLoader();
 
     @Tag("medium")
     @ParameterizedTest
     @EnumSource
-    void a_bug_is_caught_without_the_assertions_of_the_member(Plant plant) throws ReflectiveOperationException {
+    void a_bug_is_caught_without_the_assertions_of_the_member(PlantedMemberBug plant)
+            throws ReflectiveOperationException {
         assertThat((Optional<?>) MEMBERS.hunt("catches", plant.name(), plant.check.name()))
                 .isPresent();
     }
@@ -26,14 +27,14 @@ class PlantedBugsTest {
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(names = {"NEW_INCARNATION_IGNORES_ITS_BAR", "THERE_IS_ALWAYS_ROOM"})
-    void the_assertions_of_the_member_catch_it_too(Plant plant) throws ReflectiveOperationException {
+    void the_assertions_of_the_member_catch_it_too(PlantedMemberBug plant) throws ReflectiveOperationException {
         assertThat(((Optional<?>) MEMBERS.hunt("catches", plant.name(), "INVARIANT")).map(Object::toString))
                 .hasValueSatisfying(message -> assertThat(message).contains("InvariantViolation"));
     }
 
     @Test
     void with_all_switches_off_the_copy_sends_and_writes_the_same_bytes() throws ReflectiveOperationException {
-        long seed = Scenario.seeds(Plant.RESULT_IS_NOT_WRITTEN::isLikelyIn)
+        long seed = Scenario.seeds(PlantedMemberBug.RESULT_IS_NOT_WRITTEN::isLikelyIn)
                 .findFirst()
                 .orElseThrow();
         List<String> original = new ArrayList<>();
@@ -44,7 +45,8 @@ class PlantedBugsTest {
 
     @Test
     void a_plant_that_does_not_apply_is_an_error() {
-        assertThatThrownBy(() -> new PlantedMembers("wire/Mark", "covers", Edit.skipsCall("absent")))
-                .hasMessage("a plant does not apply to dev/earshot/runtime/wire/Mark.covers; adapt it to the code");
+        assertThatThrownBy(() -> new PlantedBugLoader("wire/JournalPoint", "covers", BytecodeEdit.skipsCall("absent")))
+                .hasMessage(
+                        "a plant does not apply to dev/earshot/runtime/wire/JournalPoint.covers; adapt it to the code");
     }
 }

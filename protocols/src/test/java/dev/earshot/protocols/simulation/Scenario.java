@@ -1,7 +1,7 @@
 package dev.earshot.protocols.simulation;
 
-import static dev.earshot.protocols.simulation.Agenda.MICROSECOND;
-import static dev.earshot.protocols.simulation.Agenda.MILLISECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.MICROSECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.MILLISECOND;
 
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.policy.Closing;
@@ -50,7 +50,7 @@ record Scenario(
     private static final List<Fault> FAULTS = List.of(Fault.values());
     private static final List<Algorithm> ALGORITHMS = List.of(Algorithm.values());
 
-    static Scenario draw(Dice dice) {
+    static Scenario draw(SeededRandom dice) {
         Algorithm algorithm = dice.oneIn(3) ? Algorithm.LAST_VOTING : dice.among(ALGORITHMS);
         boolean large = algorithm != Algorithm.BEN_OR && dice.oneIn(12);
         boolean upgrading = dice.oneIn(10);
@@ -75,10 +75,10 @@ record Scenario(
 
     /** The seeds with such a scenario, ascending. */
     static LongStream seeds(Predicate<Scenario> wanted) {
-        return LongStream.iterate(0, seed -> seed + 1).filter(seed -> wanted.test(draw(new Dice(seed))));
+        return LongStream.iterate(0, seed -> seed + 1).filter(seed -> wanted.test(draw(new SeededRandom(seed))));
     }
 
-    private static List<Fault> faults(Dice dice, boolean upgrading) {
+    private static List<Fault> faults(SeededRandom dice, boolean upgrading) {
         List<Fault> faults = new ArrayList<>();
         int chance = dice.among(20, 40, 80);
         while (faults.size() < 2) {
@@ -94,7 +94,7 @@ record Scenario(
         return List.copyOf(faults);
     }
 
-    private static RoundPolicy policy(Dice dice) {
+    private static RoundPolicy policy(SeededRandom dice) {
         Duration first = Duration.ofMillis(dice.among(20, 100, 200));
         Duration cap = Duration.ofSeconds(dice.among(1, 2));
         TimeoutPolicy timeouts = switch (dice.below(12)) {

@@ -26,7 +26,7 @@ public final class Simulation {
                 world.agenda.step(Long.MAX_VALUE);
             }
             if (!world.operator.isFinished()) {
-                new Progress(world).check();
+                new ProgressOracle(world).check();
             }
             if (!world.operator.isFinished() && world.scenario.journals()) {
                 // a start shows what the journal holds, and so puts the results of the whole run to the test

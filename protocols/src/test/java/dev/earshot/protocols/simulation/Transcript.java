@@ -7,12 +7,12 @@ import java.util.zip.CRC32C;
 
 /** What happens in a run, one line an event. A run without a reader pays nothing for it. */
 final class Transcript {
-    private final Agenda agenda;
+    private final VirtualEventQueue agenda;
     private final Consumer<String> reader;
     private final CRC32C bytes = new CRC32C();
 
     /** @param reader null for none */
-    Transcript(Agenda agenda, Consumer<String> reader) {
+    Transcript(VirtualEventQueue agenda, Consumer<String> reader) {
         this.agenda = agenda;
         this.reader = reader;
     }

@@ -1,6 +1,6 @@
 package dev.earshot.protocols.simulation;
 
-import dev.earshot.runtime.node.Blueprint;
+import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,33 +9,33 @@ import java.util.function.Function;
 
 /** The parts of one run, so that each can reach the others. */
 final class World {
-    final Dice dice;
+    final SeededRandom dice;
     final Scenario scenario;
     final int n;
-    final Blueprint<?> blueprint;
-    final Agenda agenda = new Agenda();
+    final GroupDefinition<?> blueprint;
+    final VirtualEventQueue agenda = new VirtualEventQueue();
     final Coverage coverage;
     final Transcript transcript;
-    final Safety safety;
-    final Witnesses witnesses;
+    final SafetyOracle safety;
+    final PeerKnowledgeOracle witnesses;
     final Network network;
     final Operator operator;
     final Clients clients;
     final List<Host> hosts = new ArrayList<>();
 
     World(long seed, Coverage coverage, Consumer<String> reader) {
-        this(new Dice(seed), Scenario::draw, coverage, reader);
+        this(new SeededRandom(seed), Scenario::draw, coverage, reader);
     }
 
-    World(Dice dice, Function<Dice, Scenario> drawn, Coverage coverage, Consumer<String> reader) {
+    World(SeededRandom dice, Function<SeededRandom, Scenario> drawn, Coverage coverage, Consumer<String> reader) {
         this.dice = dice;
         this.scenario = drawn.apply(dice);
         this.n = scenario.n();
         this.blueprint = scenario.algorithm().blueprint(n, scenario.groups(), scenario.values());
         this.coverage = coverage;
         this.transcript = new Transcript(agenda, reader);
-        this.safety = new Safety(this);
-        this.witnesses = new Witnesses(this);
+        this.safety = new SafetyOracle(this);
+        this.witnesses = new PeerKnowledgeOracle(this);
         this.network = new Network(this);
         this.operator = new Operator(this);
         this.clients = new Clients(this);

@@ -1,19 +1,19 @@
 package dev.earshot.protocols.simulation;
 
-import static dev.earshot.protocols.simulation.Agenda.SECOND;
+import static dev.earshot.protocols.simulation.VirtualEventQueue.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.experiments.stall.Adversities;
-import dev.earshot.experiments.stall.Adversity;
-import dev.earshot.experiments.stall.Fate;
+import dev.earshot.experiments.stall.FaultSchedule;
+import dev.earshot.experiments.stall.FaultScheduleSpace;
 import dev.earshot.experiments.stall.Outage;
-import dev.earshot.experiments.stall.WorstSearch;
+import dev.earshot.experiments.stall.ScheduleOutcome;
+import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.runtime.progress.FormerRules;
+import dev.earshot.runtime.progress.LegacyRuleTimeouts;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -34,11 +34,11 @@ class WorstMembersTest {
     /** One instance in a group whose members have met. */
     private static final class Trial {
         private final World world;
-        private final Adversity schedule;
+        private final FaultSchedule schedule;
         private PidSet waiting;
         private long origin;
 
-        Trial(Algorithm algorithm, TimeoutPolicy timeouts, Adversity schedule) {
+        Trial(Algorithm algorithm, TimeoutPolicy timeouts, FaultSchedule schedule) {
             Scenario scenario = new Scenario(
                     algorithm,
                     schedule.n(),
@@ -56,16 +56,16 @@ class WorstMembersTest {
                     schedule.sync(),
                     0,
                     List.of());
-            this.world = new World(new Dice(0), dice -> scenario, new Coverage(), null);
+            this.world = new World(new SeededRandom(0), dice -> scenario, new Coverage(), null);
             this.schedule = schedule;
             this.waiting = PidSet.all(schedule.n()).minus(schedule.crashed());
         }
 
-        Fate fate() {
+        ScheduleOutcome fate() {
             world.network.fix(schedule::delay);
             world.hosts.forEach(world.operator::start);
             while (!world.hosts.stream().allMatch(host -> host.isLinkedSince(0))) {
-                assertThat(world.agenda.step(Progress.LINKING)).isTrue();
+                assertThat(world.agenda.step(ProgressOracle.LINKING)).isTrue();
             }
             origin = world.agenda.now();
             schedule.outages().forEach(it -> world.agenda.at(origin + it.from(), () -> begin(it)));
@@ -73,10 +73,10 @@ class WorstMembersTest {
             long stableAt = origin + schedule.stableAt();
             while (!waiting.isEmpty()) {
                 if (!world.agenda.step(stableAt + 120 * SECOND)) {
-                    return Fate.of(Fate.Kind.STALLED);
+                    return ScheduleOutcome.of(ScheduleOutcome.Kind.STALLED);
                 }
             }
-            return new Fate(Fate.Kind.DECIDED, Math.max(0, world.agenda.now() - stableAt));
+            return new ScheduleOutcome(ScheduleOutcome.Kind.DECIDED, Math.max(0, world.agenda.now() - stableAt));
         }
 
         private void begin(Outage outage) {
@@ -108,19 +108,19 @@ class WorstMembersTest {
         }
     }
 
-    private static WorstSearch.Found search(Algorithm algorithm, int n, TimeoutPolicy timeouts, int count) {
+    private static WorstScheduleSearch.Found search(Algorithm algorithm, int n, TimeoutPolicy timeouts, int count) {
         Protocol<?> protocol = Catalog.find(algorithm.title).orElseThrow().load(n, Map.of());
         List<Object> inputs = protocol.someInputs(n);
-        Adversities schedules = new Adversities(
+        FaultScheduleSpace schedules = new FaultScheduleSpace(
                 protocol, inputs, inputs, Duration.ofMillis(40), EnumSet.allOf(Outage.Kind.class), PidSet.empty());
-        return new WorstSearch(schedules, it -> new Trial(algorithm, timeouts, it).fate(), () -> false)
+        return new WorstScheduleSearch(schedules, it -> new Trial(algorithm, timeouts, it).fate(), () -> false)
                 .run(Long.getLong("seeds.first", 0), count, tried -> {});
     }
 
     private static void check(Algorithm algorithm, int n, int count) {
-        WorstSearch.Found found = search(algorithm, n, DEFAULT, count);
+        WorstScheduleSearch.Found found = search(algorithm, n, DEFAULT, count);
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(Fate.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("medium")
@@ -140,9 +140,9 @@ class WorstMembersTest {
     @Tag("heavy")
     @Test
     void the_former_rules_stall_members_too() {
-        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, new FormerRules(DEFAULT), 2_000)
+        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, new LegacyRuleTimeouts(DEFAULT), 2_000)
                         .fate()
                         .kind())
-                .isEqualTo(Fate.Kind.STALLED);
+                .isEqualTo(ScheduleOutcome.Kind.STALLED);
     }
 }

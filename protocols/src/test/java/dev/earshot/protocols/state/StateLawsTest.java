@@ -22,7 +22,7 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.values.Copier;
+import dev.earshot.specs.values.DeepCopier;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
@@ -88,7 +88,7 @@ class StateLawsTest {
                 Outgoing<Object> out = new Outgoing<>(1);
                 host.send(out);
                 Incoming<Object> in = new Incoming<>(1);
-                in.put(0, isStored ? carried(protocol, round, out.to(0)) : Copier.tree(out.to(0), null));
+                in.put(0, isStored ? carried(protocol, round, out.to(0)) : DeepCopier.tree(out.to(0), null));
                 host.update(in.mailbox());
                 states.add(protocol.fields().print(host.process()));
             }

@@ -1,7 +1,7 @@
 package dev.earshot.log.clock;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Seat;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogBatch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,8 +27,8 @@ public final class LogClock {
     /** A majority of the clocks shows at least the first, and a majority at most the second. */
     private record Range(long earliest, long latest) {}
 
-    private final Clocks clocks;
-    private final Supplier<List<Seat>> voters;
+    private final MemberClocks clocks;
+    private final Supplier<List<ConfiguredMember>> voters;
     private final Predicate<String> isReachable;
     private long applied;
     private long anchor;
@@ -38,7 +38,7 @@ public final class LogClock {
     private long[] readings = {};
 
     /** That of a log with these voters. */
-    public LogClock(Clocks clocks, Supplier<List<Seat>> voters, Predicate<String> isReachable) {
+    public LogClock(MemberClocks clocks, Supplier<List<ConfiguredMember>> voters, Predicate<String> isReachable) {
         this.clocks = clocks;
         this.voters = voters;
         this.isReachable = isReachable;
@@ -47,7 +47,7 @@ public final class LogClock {
     /** Whether a majority of the voters was heard. If their clocks differ, the others get a moment to speak too. */
     public boolean isKnown() {
         long now = clocks.readOwn();
-        return hasMajority() && !(clocks.isSettling(now) && doubt(time(now), now) > WallClock.TOLERANCE);
+        return hasMajority() && !(clocks.isSettling(now) && doubt(time(now), now) > WallClockEstimate.TOLERANCE);
     }
 
     /** How far the time that was last proposed may be behind the date. */
@@ -58,14 +58,14 @@ public final class LogClock {
     private long doubt(long time, long now) {
         long latest = range(now, true).latest();
         long behind = latest - Math.max(time, applied);
-        boolean isOwn = time == clocks.own(now) && behind <= WallClock.TOLERANCE;
+        boolean isOwn = time == clocks.own(now) && behind <= WallClockEstimate.TOLERANCE;
         return isOwn || behind < 0 ? 0 : behind;
     }
 
     private boolean hasMajority() {
-        List<Seat> all = voters.get();
+        List<ConfiguredMember> all = voters.get();
         int heard = 0;
-        for (Seat voter : all) {
+        for (ConfiguredMember voter : all) {
             heard += counts(voter.name()) ? 1 : 0;
         }
         return 2 * heard > all.size();
@@ -76,7 +76,7 @@ public final class LogClock {
     }
 
     /** The log has this time after the batch. It is carried on from there, unless this member carried it there. */
-    public void applied(Batch batch, long time) {
+    public void applied(LogBatch batch, long time) {
         applied = time;
         if (batch.time() != 0 && !(hasProposed && clocks.isSelf(batch.proposer()))) {
             restored(time);
@@ -113,7 +113,7 @@ public final class LogClock {
     public long skew() {
         long now = clocks.readOwn();
         long skew = hasMajority() ? time(now) - date(range(now, false), now, true) : 0;
-        return skew > Clocks.FAR ? skew : 0;
+        return skew > MemberClocks.FAR ? skew : 0;
     }
 
     private long time(long now) {
@@ -124,10 +124,10 @@ public final class LogClock {
         Range range = range(now, false);
         long date = date(range, now, !hasProposed);
         // late frames make the other clocks seem behind
-        long limit = Math.max(range.latest(), Math.min(clocks.own(now), range.latest() + Clocks.FAR));
+        long limit = Math.max(range.latest(), Math.min(clocks.own(now), range.latest() + MemberClocks.FAR));
         // a steady clock that is fast must not take the log beyond the clocks
-        long continued = applied > limit + 2 * WallClock.TOLERANCE ? carried : Math.min(carried, limit);
-        return continued > date + WallClock.TOLERANCE ? continued : date;
+        long continued = applied > limit + 2 * WallClockEstimate.TOLERANCE ? carried : Math.min(carried, limit);
+        return continued > date + WallClockEstimate.TOLERANCE ? continued : date;
     }
 
     private long carried(long now) {
@@ -138,19 +138,19 @@ public final class LogClock {
     /** With a voter down, two clocks may disagree. The later one counts only if the log refutes the earlier. */
     private long date(Range range, long now, boolean mayBeLatest) {
         long behind = carried(now) - range.earliest();
-        boolean isRefuted = behind > Clocks.FAR && behind > range.latest() - carried(now);
+        boolean isRefuted = behind > MemberClocks.FAR && behind > range.latest() - carried(now);
         long date = mayBeLatest && isRefuted ? range.latest() : range.earliest();
-        return Math.abs(clocks.own(now) - date) <= WallClock.TOLERANCE ? clocks.own(now) : date;
+        return Math.abs(clocks.own(now) - date) <= WallClockEstimate.TOLERANCE ? clocks.own(now) : date;
     }
 
     /** A voter that is down counts as it was last heard, which settles which of two other clocks is wrong. */
     private Range range(long now, boolean atMost) {
-        List<Seat> all = voters.get();
+        List<ConfiguredMember> all = voters.get();
         readings = readings.length < all.size() ? new long[all.size()] : readings;
         int count = 0;
-        for (Seat voter : all) {
-            long reading = clocks.hasHeard(voter.name()) ? clocks.of(voter.name(), now, atMost) : Clocks.UNTOLD;
-            if (reading != Clocks.UNTOLD) {
+        for (ConfiguredMember voter : all) {
+            long reading = clocks.hasHeard(voter.name()) ? clocks.of(voter.name(), now, atMost) : MemberClocks.UNTOLD;
+            if (reading != MemberClocks.UNTOLD) {
                 readings[count++] = reading;
             }
         }

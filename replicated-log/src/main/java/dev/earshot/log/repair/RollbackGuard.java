@@ -1,10 +1,10 @@
 package dev.earshot.log.repair;
 
-import dev.earshot.log.data.Mark;
-import dev.earshot.log.message.Frame;
-import dev.earshot.log.message.Stamp;
-import dev.earshot.log.store.Marks;
-import dev.earshot.log.store.Upkeep;
+import dev.earshot.log.data.SyncPoint;
+import dev.earshot.log.message.LogFrame;
+import dev.earshot.log.message.RollbackStamp;
+import dev.earshot.log.store.StoreIntegrity;
+import dev.earshot.log.store.SyncPointTable;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackGuard {
     private static final class Link {
         long disk;
-        Mark checked = Mark.NONE;
+        SyncPoint checked = SyncPoint.NONE;
         boolean hasVouched;
     }
 
-    private final @Nullable Upkeep upkeep;
+    private final @Nullable StoreIntegrity upkeep;
     private final Consumer<String> answer;
     private final Map<String, Link> links = new HashMap<>();
     private boolean isHeld;
@@ -35,7 +35,7 @@ public final class RollbackGuard {
      *
      * @param answer has a frame sent to this member at once
      */
-    public RollbackGuard(@Nullable Upkeep upkeep, Consumer<String> answer) {
+    public RollbackGuard(@Nullable StoreIntegrity upkeep, Consumer<String> answer) {
         this.upkeep = upkeep;
         this.answer = answer;
         isHeld = upkeep != null && upkeep.marks().isCopy();
@@ -46,14 +46,14 @@ public final class RollbackGuard {
     }
 
     /** The stamp of the next frame to a peer. */
-    public @Nullable Stamp stamp(String to) {
+    public @Nullable RollbackStamp stamp(String to) {
         if (upkeep == null) {
             return null;
         }
         Link link = link(to);
         // a peer that remembered a start of an old copy would refuse the latest folder
-        return new Stamp(
-                isHeld ? Mark.NONE : upkeep.marks().own(), upkeep.marks().of(link.disk), link.checked);
+        return new RollbackStamp(
+                isHeld ? SyncPoint.NONE : upkeep.marks().own(), upkeep.marks().of(link.disk), link.checked);
     }
 
     /**
@@ -61,19 +61,19 @@ public final class RollbackGuard {
      *
      * @throws java.io.UncheckedIOException if it shows that this member's folder was rolled back
      */
-    public boolean admits(String from, Frame frame) {
+    public boolean admits(String from, LogFrame frame) {
         if (upkeep == null) {
             return true;
         }
         Link link = link(from);
-        Stamp stamp = frame.stamp();
+        RollbackStamp stamp = frame.stamp();
         link.disk = frame.disk();
         if (stamp == null) {
             link.hasVouched = true;
             return true;
         }
-        Marks marks = upkeep.marks();
-        Mark mine = stamp.yours();
+        SyncPointTable marks = upkeep.marks();
+        SyncPoint mine = stamp.yours();
         if (mine.disk() == marks.own().disk() && !mine.equals(link.checked)) {
             if (!marks.has(mine)) {
                 throw upkeep.rolledBack(from);
@@ -84,7 +84,7 @@ public final class RollbackGuard {
             link.checked = mine;
             link.hasVouched = true;
         }
-        Mark known = marks.of(frame.disk());
+        SyncPoint known = marks.of(frame.disk());
         long start = stamp.own().start();
         if (start != 0
                 && known.start() != 0

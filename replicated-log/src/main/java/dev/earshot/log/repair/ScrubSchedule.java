@@ -1,7 +1,7 @@
 package dev.earshot.log.repair;
 
-import dev.earshot.log.ports.Ports;
-import dev.earshot.log.store.Upkeep;
+import dev.earshot.log.ports.HostPorts;
+import dev.earshot.log.store.StoreIntegrity;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,15 +11,15 @@ public final class ScrubSchedule {
     private static final long STEP_NANOS = 100_000_000;
     private static final long REST_NANOS = 5_000_000_000L;
 
-    private final @Nullable Upkeep upkeep;
-    private final Ports ports;
+    private final @Nullable StoreIntegrity upkeep;
+    private final HostPorts ports;
     private final List<String> notices = new ArrayList<>();
     private long dueAt;
     private boolean isRunning;
     private boolean hasPassed;
 
     /** It begins with a rest, since a start reads all files. */
-    public ScrubSchedule(@Nullable Upkeep upkeep, Ports ports) {
+    public ScrubSchedule(@Nullable StoreIntegrity upkeep, HostPorts ports) {
         this.upkeep = upkeep;
         this.ports = ports;
         dueAt = ports.now() + REST_NANOS;
@@ -27,7 +27,7 @@ public final class ScrubSchedule {
 
     /** Begins a step if one is due. */
     public void tick(long now) {
-        Upkeep files = upkeep;
+        StoreIntegrity files = upkeep;
         if (files != null && !isRunning && now - dueAt >= 0) {
             isRunning = true;
             ports.background(() -> hasPassed = files.scrub(notices::add), this::stepped);

@@ -1,10 +1,10 @@
 package dev.earshot.log.replica;
 
-import dev.earshot.log.data.Change;
-import dev.earshot.log.data.Config;
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.data.Part;
-import dev.earshot.log.data.Seat;
+import dev.earshot.log.data.BatchItem;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.data.MembershipConfig;
 import dev.earshot.log.slot.SlotProtocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +12,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configurations of the slots in the window. A change that slot s decides holds from slot s + {@link Limits#WINDOW}
+ * The configurations of the slots in the window. A change that slot s decides holds from slot s + {@link LogLimits#WINDOW}
  * on, so whoever may take part in a slot knows its voters and its leader, and all know the same.
  */
 final class Membership {
     /** A configuration, the first slot that it holds for, and the processes of those slots. */
-    record Era(long from, Config config, List<Seat> voters) {
-        Era(long from, Config config) {
+    record ConfigPeriod(long from, MembershipConfig config, List<ConfiguredMember> voters) {
+        ConfigPeriod(long from, MembershipConfig config) {
             this(from, config, config.voters());
         }
 
@@ -38,21 +38,21 @@ final class Membership {
     }
 
     private final SlotProtocol protocol;
-    private final List<Era> eras = new ArrayList<>();
+    private final List<ConfigPeriod> eras = new ArrayList<>();
     private int version;
 
     Membership(SlotProtocol protocol) {
         this.protocol = protocol;
     }
 
-    void reset(List<Era> all) {
+    void reset(List<ConfigPeriod> all) {
         eras.clear();
         eras.addAll(all);
         version++;
     }
 
     /** Oldest first; empty until the log is founded. */
-    List<Era> eras() {
+    List<ConfigPeriod> eras() {
         return eras;
     }
 
@@ -62,17 +62,17 @@ final class Membership {
     }
 
     /** The era of the first slot that is not applied. */
-    Era head() {
+    ConfigPeriod head() {
         return eras.get(0);
     }
 
     /** The era after all changes that are decided. */
-    Era latest() {
+    ConfigPeriod latest() {
         return eras.get(eras.size() - 1);
     }
 
     /** The era of a slot in the window. */
-    Era at(long slot) {
+    ConfigPeriod at(long slot) {
         int i = eras.size() - 1;
         while (eras.get(i).from() > slot) {
             i--;
@@ -81,8 +81,8 @@ final class Membership {
     }
 
     /** Who has to drive the open slots: the latest leader, as soon as it votes in the first of them. */
-    Seat driver() {
-        Seat leader = latest().voters().get(0);
+    ConfiguredMember driver() {
+        ConfiguredMember leader = latest().voters().get(0);
         return eras.size() == 1 || head().process(leader.name(), leader.disk()) >= 0
                 ? leader
                 : head().voters().get(0);
@@ -96,29 +96,31 @@ final class Membership {
         }
     }
 
-    void apply(long slot, Part.Takeover takeover) {
-        Config config = latest().config();
-        Seat seat = config.seat(takeover.name());
-        if (seat != null && seat.role() == Seat.Role.VOTER && at(slot).config().epoch() == config.epoch()) {
+    void apply(long slot, BatchItem.Takeover takeover) {
+        MembershipConfig config = latest().config();
+        ConfiguredMember seat = config.seat(takeover.name());
+        if (seat != null
+                && seat.role() == ConfiguredMember.Role.VOTER
+                && at(slot).config().epoch() == config.epoch()) {
             set(slot, config.ledBy(seat.name()));
         }
     }
 
-    void apply(long slot, Part.Seated seated) {
-        Config config = latest().config();
-        Seat seat = config.seat(seated.name());
+    void apply(long slot, BatchItem.MemberJoined seated) {
+        MembershipConfig config = latest().config();
+        ConfiguredMember seat = config.seat(seated.name());
         if (seat != null) {
-            boolean promoted = seat.role() == Seat.Role.JOINING
+            boolean promoted = seat.role() == ConfiguredMember.Role.JOINING
                     && protocol.refuses(latest().voters().size() + 1).isEmpty();
-            Seat.Role role = promoted ? Seat.Role.VOTER : seat.role();
-            set(slot, config.with(seat.name(), new Seat(seat.name(), seat.address(), seated.disk(), role)));
+            ConfiguredMember.Role role = promoted ? ConfiguredMember.Role.VOTER : seat.role();
+            set(slot, config.with(seat.name(), new ConfiguredMember(seat.name(), seat.address(), seated.disk(), role)));
         }
     }
 
     /** Makes the change, or says why not. */
-    Optional<String> apply(long slot, Change change) {
-        Config config = latest().config();
-        Seat seat = config.seat(change.name());
+    Optional<String> apply(long slot, MembershipChange change) {
+        MembershipConfig config = latest().config();
+        ConfiguredMember seat = config.seat(change.name());
         Optional<String> refusal = refusal(change, seat);
         if (refusal.isEmpty()) {
             set(
@@ -133,52 +135,55 @@ final class Membership {
         return refusal;
     }
 
-    private static Seat changed(@Nullable Seat seat, Change change) {
-        boolean votes = seat != null && seat.role() == Seat.Role.VOTER;
-        return new Seat(
+    private static ConfiguredMember changed(@Nullable ConfiguredMember seat, MembershipChange change) {
+        boolean votes = seat != null && seat.role() == ConfiguredMember.Role.VOTER;
+        return new ConfiguredMember(
                 change.name(),
                 seat != null && change.address().isEmpty() ? seat.address() : change.address(),
                 seat == null ? 0 : seat.disk(),
-                change.kind() == Change.Kind.LEARNER ? Seat.Role.LEARNER : votes ? Seat.Role.VOTER : Seat.Role.JOINING);
+                change.kind() == MembershipChange.Kind.LEARNER
+                        ? ConfiguredMember.Role.LEARNER
+                        : votes ? ConfiguredMember.Role.VOTER : ConfiguredMember.Role.JOINING);
     }
 
     /** A refusal is an answer, and so part of the digest: other words would stop a member of another release. */
-    private Optional<String> refusal(Change change, @Nullable Seat seat) {
-        List<Seat> seats = latest().config().seats();
+    private Optional<String> refusal(MembershipChange change, @Nullable ConfiguredMember seat) {
+        List<ConfiguredMember> seats = latest().config().seats();
         String name = change.name();
-        if (change.kind() == Change.Kind.WITHHELD) {
+        if (change.kind() == MembershipChange.Kind.WITHHELD) {
             return Optional.of("this change of " + name + " would stop the log, because members are down;"
                     + " start or remove those first");
         }
-        boolean adds = change.kind() == Change.Kind.VOTER || change.kind() == Change.Kind.LEARNER;
-        boolean votes = seat != null && seat.role() == Seat.Role.VOTER;
+        boolean adds = change.kind() == MembershipChange.Kind.VOTER || change.kind() == MembershipChange.Kind.LEARNER;
+        boolean votes = seat != null && seat.role() == ConfiguredMember.Role.VOTER;
         if (seat == null && !adds) {
             return Optional.of(name + " is not a member; the members are "
-                    + String.join(", ", seats.stream().map(Seat::name).toList()));
+                    + String.join(
+                            ", ", seats.stream().map(ConfiguredMember::name).toList()));
         }
-        if (change.kind() == Change.Kind.LEAD) {
+        if (change.kind() == MembershipChange.Kind.LEAD) {
             return votes ? Optional.empty() : Optional.of(name + " does not vote, so it cannot lead");
         }
         if (seat == null && (name.isEmpty() || change.address().isEmpty())) {
             return Optional.of("a new member needs a name and an address");
         }
-        if (name.length() > Limits.NAME || change.address().length() > Limits.NAME) {
-            return Optional.of("a name or an address has at most " + Limits.NAME + " characters");
+        if (name.length() > LogLimits.NAME || change.address().length() > LogLimits.NAME) {
+            return Optional.of("a name or an address has at most " + LogLimits.NAME + " characters");
         }
-        if (seat == null && seats.size() >= Limits.MEMBERS) {
-            return Optional.of("a log has at most " + Limits.MEMBERS + " members; remove one first");
+        if (seat == null && seats.size() >= LogLimits.MEMBERS) {
+            return Optional.of("a log has at most " + LogLimits.MEMBERS + " members; remove one first");
         }
-        int n = latest().voters().size() + (change.kind() == Change.Kind.VOTER ? 1 : 0) - (votes ? 1 : 0);
+        int n = latest().voters().size() + (change.kind() == MembershipChange.Kind.VOTER ? 1 : 0) - (votes ? 1 : 0);
         return n == 0
                 ? Optional.of(name + " is the last voter; add another first")
                 : protocol.refuses(n).map(why -> "the protocol does not allow " + n + " voters: " + why);
     }
 
-    private void set(long slot, Config config) {
+    private void set(long slot, MembershipConfig config) {
         if (config.equals(latest().config())) {
             return;
         }
-        Era era = new Era(slot + Limits.WINDOW, config);
+        ConfigPeriod era = new ConfigPeriod(slot + LogLimits.WINDOW, config);
         if (latest().from() == era.from()) {
             eras.remove(eras.size() - 1);
         }

@@ -1,23 +1,23 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.clock.LogClock;
-import dev.earshot.log.data.Answers;
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.data.Seat;
-import dev.earshot.log.message.Message;
-import dev.earshot.log.message.Packet;
-import dev.earshot.log.ports.Application;
-import dev.earshot.log.ports.Position;
-import dev.earshot.log.ports.Reading;
-import dev.earshot.log.repair.Diagnosis;
-import dev.earshot.log.repair.Lineage;
-import dev.earshot.log.session.Failure;
-import dev.earshot.log.session.Request;
+import dev.earshot.log.data.ChunkAnswers;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.RequestChunk;
+import dev.earshot.log.message.LogMessage;
+import dev.earshot.log.message.LogPacket;
+import dev.earshot.log.ports.ReadCallback;
+import dev.earshot.log.ports.ReplicaStatus;
+import dev.earshot.log.ports.StateMachinePort;
+import dev.earshot.log.repair.LogLineage;
+import dev.earshot.log.repair.OutageDiagnosis;
+import dev.earshot.log.session.RequestFailure;
+import dev.earshot.log.session.SessionRequest;
 import dev.earshot.log.slot.InvariantException;
-import dev.earshot.log.store.Entry;
-import dev.earshot.log.store.Store;
+import dev.earshot.log.store.LogStore;
+import dev.earshot.log.store.WalEntry;
 import dev.earshot.runtime.core.RefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,57 +37,57 @@ public final class Replica {
     boolean isAwake;
     long ticket;
 
-    private final Host host;
-    private final State state;
-    private final Peers peers;
-    private final Promise promise;
-    private final Window window;
-    private final Election election;
+    private final ReplicaHost host;
+    private final ReplicatedState state;
+    private final ReplicaPeers peers;
+    private final LeaseGrant promise;
+    private final SlotWindow window;
+    private final LeaderElection election;
     private final LogClock clock;
-    private final Proposals proposals;
-    private final Progress progress;
-    private final Requests requests;
-    private final Reads reads;
-    private final Tail tail;
-    private final Snapshots snapshots;
-    private final Donor donor;
-    private final CatchUp catchUp;
-    private final Digests digests;
-    private @Nullable Founding founding;
+    private final ProposalQueue proposals;
+    private final ProgressTracker progress;
+    private final RequestRouter requests;
+    private final LinearizableReads reads;
+    private final LogTail tail;
+    private final Snapshotter snapshots;
+    private final CatchUpSender donor;
+    private final CatchUpFetcher catchUp;
+    private final DivergenceDetector digests;
+    private @Nullable LogBootstrap founding;
     private @Nullable String stopped;
 
     private boolean hasWarned;
 
     /** What the store had at the start, until it is replayed. */
-    private List<Entry> entries = List.of();
+    private List<WalEntry> entries = List.of();
 
-    Replica(Host host, String log, Application application) {
+    Replica(ReplicaHost host, String log, StateMachinePort application) {
         this.host = host;
         this.log = log;
-        state = new State(host.protocol, application, host.settings.memory());
-        peers = new Peers(host, this::packet);
-        promise = new Promise(host, state);
-        window = new Window(host, this, state, peers, promise);
-        election = new Election(host, state, peers);
+        state = new ReplicatedState(host.protocol, application, host.settings.memory());
+        peers = new ReplicaPeers(host, this::packet);
+        promise = new LeaseGrant(host, state);
+        window = new SlotWindow(host, this, state, peers, promise);
+        election = new LeaderElection(host, state, peers);
         clock = new LogClock(
                 host.clocks,
                 () -> state.isBlank() ? List.of() : state.membership.head().voters(),
                 name -> host.contact(name).reachable);
-        proposals = new Proposals(host, state, clock, election);
-        progress = new Progress(host, log, state, peers, election, proposals);
-        requests = new Requests(host, state, peers, election, proposals);
-        reads = new Reads(host, state, peers, window);
-        tail = new Tail(host.tails);
-        snapshots = new Snapshots(host, this, state);
-        donor = new Donor(host, peers, tail, snapshots);
-        catchUp = new CatchUp(host, this, state, peers, snapshots);
-        digests = new Digests(host, this, state, peers);
+        proposals = new ProposalQueue(host, state, clock, election);
+        progress = new ProgressTracker(host, log, state, peers, election, proposals);
+        requests = new RequestRouter(host, state, peers, election, proposals);
+        reads = new LinearizableReads(host, state, peers, window);
+        tail = new LogTail(host.tails);
+        snapshots = new Snapshotter(host, this, state);
+        donor = new CatchUpSender(host, peers, tail, snapshots);
+        catchUp = new CatchUpFetcher(host, this, state, peers, snapshots);
+        digests = new DivergenceDetector(host, this, state, peers);
     }
 
     /** Appends a command, or changes the membership. */
-    public void submit(Request request) {
+    public void submit(SessionRequest request) {
         if (stopped != null) {
-            request.failed(Failure.STOPPED, stopped);
+            request.failed(RequestFailure.STOPPED, stopped);
             return;
         }
         requests.submit(request);
@@ -95,7 +95,7 @@ public final class Replica {
     }
 
     /** Passes on a chunk of a client's session. That session's answers go to the consumer, once they are applied here. */
-    public void relay(Chunk chunk, Consumer<Answers> to) {
+    public void relay(RequestChunk chunk, Consumer<ChunkAnswers> to) {
         if (stopped == null) {
             requests.relay(chunk, to);
             host.wake(this);
@@ -108,14 +108,14 @@ public final class Replica {
     }
 
     /** Calls back when the state has all commands that were answered anywhere before this call. */
-    public void read(boolean byLease, Reading reading) {
+    public void read(boolean byLease, ReadCallback reading) {
         if (stopped != null) {
-            reading.failed(Failure.STOPPED, stopped);
+            reading.failed(RequestFailure.STOPPED, stopped);
         } else if (host.protocol.at(state.level).decidesByMajority()) {
             reads.read(byLease && host.allowsLeases, reading);
             host.wake(this);
         } else {
-            submit(new Barrier(this, reading));
+            submit(new ReadBarrier(this, reading));
         }
     }
 
@@ -145,18 +145,18 @@ public final class Replica {
     }
 
     /** The leader, unless it is missed or has no quorum. */
-    public @Nullable Seat leader() {
+    public @Nullable ConfiguredMember leader() {
         if (state.isBlank() || stopped != null) {
             return null;
         }
-        Seat leader = state.membership.latest().voters().get(0);
+        ConfiguredMember leader = state.membership.latest().voters().get(0);
         return election.isAble(leader) ? leader : null;
     }
 
     /** How it stands. */
-    public Position position() {
-        Seat leader = leader();
-        return new Position(
+    public ReplicaStatus position() {
+        ConfiguredMember leader = leader();
+        return new ReplicaStatus(
                 leader == null ? null : leader.name(),
                 Math.max(state.slot, 0),
                 progress.highestIndex(),
@@ -170,14 +170,14 @@ public final class Replica {
     /** Why the log does not serve here, and what to do; empty if it does. */
     public String diagnosis() {
         if (!host.awaited().isEmpty()) {
-            return Diagnosis.ofCopy(host.name, host.awaited());
+            return OutageDiagnosis.ofCopy(host.name, host.awaited());
         }
         if (snapshots.lost >= 0) {
-            return Diagnosis.ofLostSnapshot(host.name, snapshots.lost);
+            return OutageDiagnosis.ofLostSnapshot(host.name, snapshots.lost);
         }
         return founding != null
-                ? Diagnosis.ofBlank(host.name, founding.unheard(), catchUp.source() != null)
-                : Diagnosis.of(host.name, position(), host.heard());
+                ? OutageDiagnosis.ofBlank(host.name, founding.unheard(), catchUp.source() != null)
+                : OutageDiagnosis.of(host.name, position(), host.heard());
     }
 
     /** A line for the operator if this member's disk is slow; otherwise empty. */
@@ -190,8 +190,8 @@ public final class Replica {
      *
      * @throws RefusedException if none can be written
      */
-    public Store.@Nullable Snapshot snapshot(long least) {
-        List<Store.@Nullable Snapshot> opened = new ArrayList<>();
+    public LogStore.@Nullable Snapshot snapshot(long least) {
+        List<LogStore.@Nullable Snapshot> opened = new ArrayList<>();
         guarded(() -> opened.add(snapshots.open(least)));
         if (opened.isEmpty() || (opened.get(0) == null && snapshots.hasFailed())) {
             throw new RefusedException(host.name + " cannot write a snapshot; its output says why");
@@ -207,7 +207,9 @@ public final class Replica {
     Collection<String> voters() {
         return state.isBlank()
                 ? host.founders.keySet()
-                : state.membership.latest().voters().stream().map(Seat::name).toList();
+                : state.membership.latest().voters().stream()
+                        .map(ConfiguredMember::name)
+                        .toList();
     }
 
     /** Stops taking part. This host cannot open the log again. */
@@ -220,14 +222,14 @@ public final class Replica {
             return;
         }
         stopped = why;
-        peers.broadcast(new Message.Absent());
-        peers.all().forEach(peer -> Peers.setMember(peer, false));
+        peers.broadcast(new LogMessage.Absent());
+        peers.all().forEach(peer -> ReplicaPeers.setMember(peer, false));
         host.schedule(this);
         tail.reset(state.slot);
         donor.stop();
         catchUp.discard();
         requests.stop(why);
-        reads.fail(Failure.STOPPED, why);
+        reads.fail(RequestFailure.STOPPED, why);
     }
 
     void notice(String line) {
@@ -240,7 +242,7 @@ public final class Replica {
             try {
                 action.run();
                 host.wake(this);
-            } catch (Halt | InvariantException halt) {
+            } catch (ReplicaHaltException | InvariantException halt) {
                 halt(halt);
             }
         }
@@ -272,21 +274,21 @@ public final class Replica {
     private void replay() {
         tail.reset(Math.max(state.slot, 0));
         clock.restored(state.time);
-        Map<Long, Entry.Voted> states = new HashMap<>();
-        for (Entry entry : entries) {
-            if (entry instanceof Entry.Founded founded && state.isBlank()) {
+        Map<Long, WalEntry.Voted> states = new HashMap<>();
+        for (WalEntry entry : entries) {
+            if (entry instanceof WalEntry.Founded founded && state.isBlank()) {
                 state.found(founded.lineage(), founded.config());
                 donor.genesis = founded.config();
-            } else if (entry instanceof Entry.Voted voted) {
+            } else if (entry instanceof WalEntry.Voted voted) {
                 states.put(voted.slot(), voted);
-            } else if (entry instanceof Entry.Chosen chosen && !state.isBlank() && chosen.slot() == state.slot + 1) {
+            } else if (entry instanceof WalEntry.Chosen chosen && !state.isBlank() && chosen.slot() == state.slot + 1) {
                 states.remove(chosen.slot());
                 apply(chosen.value());
             }
         }
         entries = List.of();
         if (state.isBlank()) {
-            founding = new Founding(host, log, peers);
+            founding = new LogBootstrap(host, log, peers);
             host.inform(
                     log,
                     "has no state here; waits to join it, or for all of " + host.founders.keySet() + " to found it");
@@ -301,10 +303,10 @@ public final class Replica {
     private void contactFounders() {
         host.founders.keySet().stream()
                 .filter(name -> !name.equals(host.name))
-                .forEach(name -> Peers.setMember(peers.get(name), true));
+                .forEach(name -> ReplicaPeers.setMember(peers.get(name), true));
     }
 
-    private void found(Entry.Founded founded) {
+    private void found(WalEntry.Founded founded) {
         founding = null;
         promise.founded(host.append(log, founded));
         state.found(founded.lineage(), founded.config());
@@ -333,16 +335,16 @@ public final class Replica {
         guarded(snapshots::take);
     }
 
-    private Packet packet(List<Message> messages) {
-        return new Packet(log, state.lineage, state.slot, state.index, window.touched(), progress.floor, messages);
+    private LogPacket packet(List<LogMessage> messages) {
+        return new LogPacket(log, state.lineage, state.slot, state.index, window.touched(), progress.floor, messages);
     }
 
     /** The member has restarted, or has become reachable or unreachable. */
-    void contactChanged(Contact contact) {
-        for (Peer peer : peers.all()) {
+    void contactChanged(PeerLink contact) {
+        for (ReplicaPeer peer : peers.all()) {
             if (peer.contact == contact && stopped == null) {
                 if (contact.reachable) {
-                    peer.commit = Peer.UNKNOWN;
+                    peer.commit = ReplicaPeer.UNKNOWN;
                     peer.absent = false;
                     peer.quorate = true;
                     digests.forget(contact.name);
@@ -356,11 +358,11 @@ public final class Replica {
     }
 
     /** Takes a packet, unless this replica has stopped or the packet is of another founding. */
-    boolean receive(Contact contact, Packet packet) {
+    boolean receive(PeerLink contact, LogPacket packet) {
         if (stopped != null) {
             return false;
         }
-        Peer from = peers.get(contact.name);
+        ReplicaPeer from = peers.get(contact.name);
         host.wake(this);
         if (packet.lineage() != 0 && state.lineage != 0 && packet.lineage() != state.lineage) {
             meetStranger(from, packet);
@@ -372,8 +374,8 @@ public final class Replica {
             founding.forget(contact.name);
         }
         try {
-            for (Message message : packet.messages()) {
-                if (message instanceof Message.Absent) {
+            for (LogMessage message : packet.messages()) {
+                if (message instanceof LogMessage.Absent) {
                     progress.absent(from);
                 } else if (state.isBlank()) {
                     receiveBlank(from, packet, message);
@@ -383,31 +385,31 @@ public final class Replica {
                     receive(from, packet, message);
                 }
             }
-        } catch (Halt | InvariantException halt) {
+        } catch (ReplicaHaltException | InvariantException halt) {
             halt(halt);
         }
         return true;
     }
 
-    private void meetStranger(Peer from, Packet packet) {
+    private void meetStranger(ReplicaPeer from, LogPacket packet) {
         long lineage = packet.lineage();
-        if (Lineage.replaces(lineage, state.lineage)) {
+        if (LogLineage.replaces(lineage, state.lineage)) {
             halt(
-                    new Halt(
+                    new ReplicaHaltException(
                             from.name()
                                     + " is in a new group, which was restored or recovered from this one; this folder cannot join it, and may have writes that it lacks; rename the folder, keep it, and start again"));
-        } else if (Lineage.replaces(state.lineage, lineage)) {
+        } else if (LogLineage.replaces(state.lineage, lineage)) {
             warn(from.name() + " is refused, because it has a folder of the group that this one replaces");
             progress.tell(from);
-        } else if (Lineage.areRivals(lineage, state.lineage) && isMostlyJoining()) {
+        } else if (LogLineage.areRivals(lineage, state.lineage) && isMostlyJoining()) {
             halt(
-                    new Halt(
+                    new ReplicaHaltException(
                             from.name()
                                     + " is in another group that was restored or recovered from the same log; stop all members, keep all folders, rename those of the group that is to end, and start again"));
         } else {
-            if (Lineage.areRivals(lineage, state.lineage)
+            if (LogLineage.areRivals(lineage, state.lineage)
                     && packet.messages().stream()
-                            .anyMatch(it -> it instanceof Message.Status status && status.asks())) {
+                            .anyMatch(it -> it instanceof LogMessage.Status status && status.asks())) {
                 progress.tell(from);
             }
             warn(
@@ -418,9 +420,9 @@ public final class Replica {
 
     /** Whether the voters are no majority of those who will vote, so that a rival group can serve beside them. */
     private boolean isMostlyJoining() {
-        Membership.Era era = state.membership.latest();
+        Membership.ConfigPeriod era = state.membership.latest();
         return era.config().seats().stream()
-                        .filter(seat -> seat.role() == Seat.Role.JOINING)
+                        .filter(seat -> seat.role() == ConfiguredMember.Role.JOINING)
                         .count()
                 >= era.voters().size();
     }
@@ -432,69 +434,70 @@ public final class Replica {
         }
     }
 
-    private void receiveBlank(Peer from, Packet packet, Message message) {
-        if (message instanceof Message.Blank blank && founding != null && !founding.heard(from, blank)) {
+    private void receiveBlank(ReplicaPeer from, LogPacket packet, LogMessage message) {
+        if (message instanceof LogMessage.NotFounded blank && founding != null && !founding.heard(from, blank)) {
             warn(from.name() + " was given other founders than " + host.founders + "; give all the same");
-        } else if (message instanceof Message.Genesis genesis && founding != null && !snapshots.isWriting()) {
-            found(new Entry.Founded(packet.lineage(), genesis.config()));
-        } else if (message instanceof Message.Piece piece) {
+        } else if (message instanceof LogMessage.Genesis genesis && founding != null && !snapshots.isWriting()) {
+            found(new WalEntry.Founded(packet.lineage(), genesis.config()));
+        } else if (message instanceof LogMessage.Piece piece) {
             catchUp.piece(from, piece);
         }
     }
 
-    private void receiveFromBlank(Peer from, Message message) {
-        if (message instanceof Message.Blank || message instanceof Message.Status) {
+    private void receiveFromBlank(ReplicaPeer from, LogMessage message) {
+        if (message instanceof LogMessage.NotFounded || message instanceof LogMessage.Status) {
             progress.tell(from);
-        } else if (message instanceof Message.Fetch) {
+        } else if (message instanceof LogMessage.Fetch) {
             donor.fetch(from, -1);
-        } else if (message instanceof Message.FetchPiece asked) {
+        } else if (message instanceof LogMessage.FetchPiece asked) {
             donor.fetchPiece(from, -1, asked);
         }
     }
 
-    private void receive(Peer from, Packet packet, Message message) {
-        if (message instanceof Message.OfSlot ofSlot) {
-            if (ofSlot instanceof Message.Wake && ofSlot.slot() <= state.slot) {
+    private void receive(ReplicaPeer from, LogPacket packet, LogMessage message) {
+        if (message instanceof LogMessage.OfSlot ofSlot) {
+            if (ofSlot instanceof LogMessage.Wake && ofSlot.slot() <= state.slot) {
                 progress.tell(from);
             }
             window.receive(from, from.contact.disk, ofSlot);
-        } else if (message instanceof Message.Submit submit) {
+        } else if (message instanceof LogMessage.Submit submit) {
             from.eagerUntil = host.now() + host.settings.timeout();
             requests.received(submit);
-        } else if (message instanceof Message.Decided decided) {
+        } else if (message instanceof LogMessage.Decided decided) {
             window.learn(decided.slot(), decided.value());
             commit();
-        } else if (message instanceof Message.Probe probe) {
+        } else if (message instanceof LogMessage.Probe probe) {
             probed(from, probe);
-        } else if (message instanceof Message.Probed probed) {
+        } else if (message instanceof LogMessage.Probed probed) {
             reads.replied(from, probed);
-        } else if (message instanceof Message.Status status) {
+        } else if (message instanceof LogMessage.Status status) {
             progress.received(from, status);
-        } else if (message instanceof Message.Canvass canvass && !election.canvassed(from, canvass)) {
+        } else if (message instanceof LogMessage.PreVote canvass && !election.canvassed(from, canvass)) {
             progress.tell(from);
-        } else if (message instanceof Message.Support support) {
+        } else if (message instanceof LogMessage.PreVoteGranted support) {
             election.supported(from, support);
-        } else if (message instanceof Message.Fetch) {
+        } else if (message instanceof LogMessage.Fetch) {
             donor.fetch(from, packet.commit());
-        } else if (message instanceof Message.FetchPiece asked) {
+        } else if (message instanceof LogMessage.FetchPiece asked) {
             donor.fetchPiece(from, packet.commit(), asked);
-        } else if (message instanceof Message.Fetched) {
+        } else if (message instanceof LogMessage.Fetched) {
             catchUp.fetched(from);
-        } else if (message instanceof Message.Piece piece) {
+        } else if (message instanceof LogMessage.Piece piece) {
             catchUp.piece(from, piece);
-        } else if (message instanceof Message.Digest digest) {
+        } else if (message instanceof LogMessage.Digest digest) {
             digests.received(from, digest);
         }
     }
 
-    private void probed(Peer from, Message.Probe probe) {
+    private void probed(ReplicaPeer from, LogMessage.Probe probe) {
         // a promise to a leader that cannot lead would keep every other member from taking over
-        Seat driver = state.membership.driver();
+        ConfiguredMember driver = state.membership.driver();
         boolean promises =
                 probe.lease() && driver.name().equals(from.name()) && election.isAble(driver) && !election.drives();
         from.eagerUntil = host.now() + host.settings.timeout();
         peers.send(
-                from, new Message.Probed(probe.number(), window.touched(), promises ? promise.give(from.name()) : 0));
+                from,
+                new LogMessage.Probed(probe.number(), window.touched(), promises ? promise.give(from.name()) : 0));
     }
 
     /** Does what the inputs since the last step have made possible. */
@@ -511,18 +514,18 @@ public final class Replica {
             if (!state.isBlank()) {
                 stepFounded();
             }
-        } catch (Halt | InvariantException halt) {
+        } catch (ReplicaHaltException | InvariantException halt) {
             halt(halt);
         }
     }
 
-    private void stepBlank(Founding blank) {
-        Entry.Founded founded = snapshots.isWriting() ? null : blank.result();
+    private void stepBlank(LogBootstrap blank) {
+        WalEntry.Founded founded = snapshots.isWriting() ? null : blank.result();
         if (founded == null) {
             blank.ask();
             catchUp.step(false);
         } else {
-            peers.broadcast(new Message.Genesis(founded.config()));
+            peers.broadcast(new LogMessage.Genesis(founded.config()));
             found(founded);
         }
     }
@@ -553,8 +556,8 @@ public final class Replica {
         // the news of a decision leaves before a header that counts it
         peers.release();
         long before = state.slot;
-        for (Batch value = window.decided(); value != null && stopped == null; value = window.decided()) {
-            host.append(log, new Entry.Chosen(state.slot + 1, value));
+        for (LogBatch value = window.decided(); value != null && stopped == null; value = window.decided()) {
+            host.append(log, new WalEntry.Chosen(state.slot + 1, value));
             progress.teachLearners(value);
             apply(value);
             window.advanced();
@@ -567,12 +570,12 @@ public final class Replica {
         }
         if (state.slot > before) {
             progress.advanced();
-            tail.trim(progress.floor - 2 * Limits.WINDOW, 2 * snapshots.interval());
+            tail.trim(progress.floor - 2 * LogLimits.WINDOW, 2 * snapshots.interval());
         }
         requests.answer();
     }
 
-    private void apply(Batch value) {
+    private void apply(LogBatch value) {
         state.apply(value, requests::answered);
         snapshots.applied(value);
         clock.applied(value, state.time);
@@ -589,7 +592,7 @@ public final class Replica {
         reads.tick();
         boolean waits = requests.tick() || !reads.isIdle();
         if (snapshots.lost >= 0) {
-            peers.broadcast(new Message.Status(false, true));
+            peers.broadcast(new LogMessage.Status(false, true));
         }
         if (state.isBlank() || stopped != null) {
             return true;
@@ -599,7 +602,7 @@ public final class Replica {
             if (!isBusy) {
                 digests.announce();
             }
-        } catch (Halt | InvariantException halt) {
+        } catch (ReplicaHaltException | InvariantException halt) {
             halt(halt);
             return false;
         }

@@ -1,8 +1,8 @@
 package dev.earshot.log.session;
 
-import dev.earshot.log.data.Answers;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.ChunkAnswers;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.RequestChunk;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class SessionTable {
     private static final int SMALL = 256;
 
     private static final class Known {
-        final ArrayDeque<KeptAnswers> unacknowledged = new ArrayDeque<>();
+        final ArrayDeque<CachedAnswers> unacknowledged = new ArrayDeque<>();
         long number;
         long slot;
     }
@@ -43,7 +43,7 @@ public final class SessionTable {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
-    private record Frozen(long id, long number, long slot, List<KeptAnswers> answers) {}
+    private record Frozen(long id, long number, long slot, List<CachedAnswers> answers) {}
 
     /** In the order of their last applied chunks. */
     private final Map<Long, Known> sessions = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ public final class SessionTable {
     }
 
     /** Judges a chunk, and changes nothing. */
-    public Verdict judge(Chunk chunk) {
+    public Verdict judge(RequestChunk chunk) {
         Known known = sessions.get(chunk.session());
         if (known == null && chunk.born() < evictedThrough) {
             return Verdict.EVICTED;
@@ -79,10 +79,10 @@ public final class SessionTable {
     }
 
     /** The answers to a chunk that was applied, unless its session has acknowledged them. */
-    public @Nullable Answers answersTo(Chunk chunk) {
+    public @Nullable ChunkAnswers answersTo(RequestChunk chunk) {
         Known known = sessions.get(chunk.session());
         if (known != null) {
-            for (KeptAnswers answers : known.unacknowledged) {
+            for (CachedAnswers answers : known.unacknowledged) {
                 if (answers.number() == chunk.number()) {
                     return answers.of(chunk.session());
                 }
@@ -96,7 +96,7 @@ public final class SessionTable {
      *
      * @param index that of its first command
      */
-    public Answering begin(Chunk chunk, long slot, long index) {
+    public Answering begin(RequestChunk chunk, long slot, long index) {
         Known known = Objects.requireNonNullElseGet(sessions.remove(chunk.session()), Known::new);
         while (!known.unacknowledged.isEmpty()
                 && known.unacknowledged.getFirst().number() <= chunk.acknowledged()) {
@@ -107,11 +107,11 @@ public final class SessionTable {
         return new Answering(chunk, known, index);
     }
 
-    private Answers keep(Chunk chunk, Known known, KeptAnswers answers) {
+    private ChunkAnswers keep(RequestChunk chunk, Known known, CachedAnswers answers) {
         known.unacknowledged.add(answers);
         count(answers, 1);
         sessions.put(chunk.session(), known);
-        while (sessions.size() > Limits.SESSIONS || (bytes > Limits.ANSWERS && sessions.size() > 1)) {
+        while (sessions.size() > LogLimits.SESSIONS || (bytes > LogLimits.ANSWERS && sessions.size() > 1)) {
             Iterator<Known> oldest = sessions.values().iterator();
             Known evicted = oldest.next();
             oldest.remove();
@@ -123,7 +123,7 @@ public final class SessionTable {
 
     /** Takes the answers to a chunk. The caller has the loop, since a callback would put the state machine beyond the JIT's inlining. */
     public final class Answering {
-        private final Chunk chunk;
+        private final RequestChunk chunk;
         private final Known known;
         private final long index;
         private final byte[][] answers;
@@ -132,7 +132,7 @@ public final class SessionTable {
         private long kept;
         private boolean mayShed = true;
 
-        private Answering(Chunk chunk, Known known, long index) {
+        private Answering(RequestChunk chunk, Known known, long index) {
             this.chunk = chunk;
             this.known = known;
             this.index = index;
@@ -141,19 +141,19 @@ public final class SessionTable {
 
         /** Takes the answer to the next command. */
         public void add(byte[] answer) {
-            long own = answer.length + (long) Limits.OVERHEAD;
+            long own = answer.length + (long) LogLimits.OVERHEAD;
             if (mayShed && held + kept + own > memory) {
                 mayShed = shed(known.slot, memory / 2 - kept - own);
             }
             boolean fits = held + kept + own <= memory || answer.length <= SMALL || held + kept == 0;
-            answers[count++] = fits ? answer : Answers.OMITTED;
+            answers[count++] = fits ? answer : ChunkAnswers.OMITTED;
             weight += own;
             kept += fits ? own : 0;
         }
 
         /** All commands are answered. */
-        public Answers end() {
-            return keep(chunk, known, new KeptAnswers(chunk.number(), index, count, weight, kept, answers));
+        public ChunkAnswers end() {
+            return keep(chunk, known, new CachedAnswers(chunk.number(), index, count, weight, kept, answers));
         }
     }
 
@@ -164,7 +164,7 @@ public final class SessionTable {
                 break;
             }
             for (int left = known.unacknowledged.size(); left > 0; left--) {
-                KeptAnswers answers = known.unacknowledged.removeFirst();
+                CachedAnswers answers = known.unacknowledged.removeFirst();
                 held -= answers.held();
                 known.unacknowledged.add(answers.shed());
             }
@@ -172,7 +172,7 @@ public final class SessionTable {
         return held <= most;
     }
 
-    private void count(KeptAnswers answers, long sign) {
+    private void count(CachedAnswers answers, long sign) {
         bytes += sign * answers.weight();
         held += sign * answers.held();
     }
@@ -196,7 +196,7 @@ public final class SessionTable {
         out.writeLong(session.number());
         out.writeLong(session.slot());
         out.writeInt(session.answers().size());
-        for (KeptAnswers answers : session.answers()) {
+        for (CachedAnswers answers : session.answers()) {
             answers.write(out);
         }
     }
@@ -213,7 +213,7 @@ public final class SessionTable {
             known.number = in.readLong();
             known.slot = in.readLong();
             for (int chunks = in.readInt(); chunks > 0; chunks--) {
-                KeptAnswers answers = KeptAnswers.read(in, memory - held);
+                CachedAnswers answers = CachedAnswers.read(in, memory - held);
                 known.unacknowledged.add(answers);
                 count(answers, 1);
             }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A future that a {@link Loop} completes. To wait for it on a loop, or for a stage of it, throws instead of hanging. */
+/** A future that a {@link HostEventLoop} completes. To wait for it on a loop, or for a stage of it, throws instead of hanging. */
 public class LoopFuture<T extends @Nullable Object> extends CompletableFuture<T> {
     @Override
     public T join() {
@@ -33,7 +33,7 @@ public class LoopFuture<T extends @Nullable Object> extends CompletableFuture<T>
 
     private void refuseToHang() {
         if (!isDone()) {
-            Loop.refuseToWait();
+            HostEventLoop.refuseToWait();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.earshot.log.shell;
 
-import dev.earshot.log.ports.Position;
+import dev.earshot.log.ports.ReplicaStatus;
 import dev.earshot.log.replica.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  * @param stopped completes when it is closed, or exceptionally after a failure
  */
 public record OpenLog(String name, Replica replica, UnaryOperator<byte[]> queries, CompletableFuture<Void> stopped) {
-    Position position() {
+    ReplicaStatus position() {
         return replica.position();
     }
 }

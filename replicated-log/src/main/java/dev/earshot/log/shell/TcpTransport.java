@@ -1,10 +1,10 @@
 package dev.earshot.log.shell;
 
-import dev.earshot.log.message.Frame;
-import dev.earshot.log.net.Address;
-import dev.earshot.log.net.Local;
-import dev.earshot.log.net.Network;
-import dev.earshot.log.net.Reachability;
+import dev.earshot.log.message.LogFrame;
+import dev.earshot.log.net.BindAddressCheck;
+import dev.earshot.log.net.HostPort;
+import dev.earshot.log.net.LocalEndpoint;
+import dev.earshot.log.net.MemberNetwork;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.wire.Endpoint;
@@ -13,14 +13,14 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Carries frames over the {@link Network}. Without TLS it stays on loopback, unless it may be insecure. */
-public final class TcpTransport implements Transport {
-    private final Local self;
+/** Carries frames over the {@link MemberNetwork}. Without TLS it stays on loopback, unless it may be insecure. */
+public final class TcpTransport implements FrameTransport {
+    private final LocalEndpoint self;
     private final SlotProtocol protocol;
     private final boolean goesAnywhere;
-    private final Reachability reachability;
+    private final BindAddressCheck reachability;
     private final ServerSocketChannel socket;
-    private @Nullable Network network;
+    private @Nullable MemberNetwork network;
 
     /**
      * Listens on this address.
@@ -28,25 +28,25 @@ public final class TcpTransport implements Transport {
      * @throws RefusedException if it cannot, no peer could reach it there, or an address needs TLS
      */
     public TcpTransport(
-            Local self, Endpoint own, Map<String, String> members, SlotProtocol protocol, boolean insecure) {
+            LocalEndpoint self, Endpoint own, Map<String, String> members, SlotProtocol protocol, boolean insecure) {
         this.self = self;
         this.protocol = protocol;
         this.goesAnywhere = insecure || self.tls().isPresent();
         members.values().forEach(this::check);
-        check(new Address(own.bind(), own.port()));
-        this.reachability = new Reachability(own, members, self.notices());
-        this.socket = Network.listen(own.bind(), own.port());
+        check(new HostPort(own.bind(), own.port()));
+        this.reachability = new BindAddressCheck(own, members, self.notices());
+        this.socket = MemberNetwork.listen(own.bind(), own.port());
     }
 
     @Override
-    public void start(Shell shell) {
-        network = new Network(shell.loop().events(), socket, self, protocol, shell);
+    public void start(HostRunner shell) {
+        network = new MemberNetwork(shell.loop().events(), socket, self, protocol, shell);
         network.onDial(reachability::recheck);
         network.start();
     }
 
     @Override
-    public void send(String to, Frame frame) {
+    public void send(String to, LogFrame frame) {
         if (network != null) {
             network.send(to, frame);
         }
@@ -66,10 +66,10 @@ public final class TcpTransport implements Transport {
 
     @Override
     public void check(String address) {
-        check(Address.parse(address));
+        check(HostPort.parse(address));
     }
 
-    private void check(Address address) {
+    private void check(HostPort address) {
         if (!address.isLoopback() && !goesAnywhere) {
             throw new RefusedException(address + " is not a loopback address, and there is no TLS: anybody could vote"
                     + " and append; give the builder tls(...), or say insecure()");

@@ -1,6 +1,6 @@
 package dev.earshot.log.slot;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.specs.PidSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,5 +20,5 @@ public interface SlotObserver {
     void closed(String log, long slot, int process, int round, PidSet heard, @Nullable Object[] state);
 
     /** The member applied the value: because its own process decided it, or because another member told it. */
-    void committed(String log, long slot, Batch value, boolean own);
+    void committed(String log, long slot, LogBatch value, boolean own);
 }

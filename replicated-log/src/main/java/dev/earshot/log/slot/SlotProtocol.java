@@ -1,7 +1,7 @@
 package dev.earshot.log.slot;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.runtime.codec.ReferenceCodecs;
 import dev.earshot.specs.Pid;
@@ -11,7 +11,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
@@ -32,8 +32,8 @@ public final class SlotProtocol {
 
     private final int proposal;
     private final FastPaths paths;
-    private @Nullable ReferenceCodecs<Batch> comparing;
-    private @Nullable ReferenceCodecs<Batch> shared;
+    private @Nullable ReferenceCodecs<LogBatch> comparing;
+    private @Nullable ReferenceCodecs<LogBatch> shared;
 
     private SlotProtocol(Protocol<?> protocol, int proposal, FastPaths paths) {
         this.protocol = protocol;
@@ -56,7 +56,8 @@ public final class SlotProtocol {
     }
 
     private static @Nullable Constructor<?> pair(Protocol<?> protocol) {
-        Class<?> input = Scope.of(protocol.type(), Batch.class).input().raw();
+        Class<?> input =
+                TypeResolver.of(protocol.type(), LogBatch.class).input().raw();
         List<RecordComponent> parts = input.isRecord() ? List.of(input.getRecordComponents()) : List.of();
         if (parts.size() != 2 || !parts.stream().allMatch(it -> it.getGenericType() instanceof TypeVariable<?>)) {
             return null;
@@ -72,7 +73,7 @@ public final class SlotProtocol {
 
     /** {@link SlotPaxos}, for which the build proves the condition of each fast path. */
     public static SlotProtocol standard() {
-        return new SlotProtocol(Protocol.of(SlotPaxos<Batch>::new), 1, FastPaths.ALL);
+        return new SlotProtocol(Protocol.of(SlotPaxos<LogBatch>::new), 1, FastPaths.ALL);
     }
 
     /**
@@ -86,10 +87,10 @@ public final class SlotProtocol {
             return new SlotProtocol(protocol, 1, FastPaths.ALL);
         }
         SlotProtocol checked = new SlotProtocol(protocol, -1, FastPaths.NONE);
-        Scope types = Scope.of(protocol.type(), Batch.class);
+        TypeResolver types = TypeResolver.of(protocol.type(), LogBatch.class);
         checked.require(
-                (types.input().raw() == Batch.class || checked.pair != null)
-                        && types.output().raw() == Batch.class,
+                (types.input().raw() == LogBatch.class || checked.pair != null)
+                        && types.output().raw() == LogBatch.class,
                 "its input and output are not of its type parameter; declare it as LastVoting<V> is");
         checked.require(
                 protocol.spec().agreesOnOutput(),
@@ -99,7 +100,7 @@ public final class SlotProtocol {
                 "its safety rests on assumptions about heard-of sets, which the log does not enforce;"
                         + " take a variant of LastVoting or OneThirdRule");
         checked.codecs();
-        return IntStream.rangeClosed(3, Limits.MEMBERS)
+        return IntStream.rangeClosed(3, LogLimits.MEMBERS)
                 .filter(n -> checked.refuses(n).isEmpty())
                 .mapToObj(checked::tried)
                 .findFirst()
@@ -108,9 +109,10 @@ public final class SlotProtocol {
 
     private SlotProtocol tried(int n) {
         try {
-            int round = FirstPhase.proposal(this, n);
+            int round = FirstPhaseProbe.proposal(this, n);
             SlotProtocol direct = new SlotProtocol(protocol, round, new FastPaths(round >= 0, false, 0, false));
-            return round >= 0 && FirstPhase.forgets(direct, n, FirstPhase.sample(1), FirstPhase.sample(0))
+            return round >= 0
+                            && FirstPhaseProbe.forgets(direct, n, FirstPhaseProbe.sample(1), FirstPhaseProbe.sample(0))
                     ? new SlotProtocol(protocol, round, new FastPaths(true, true, 0, false))
                     : direct;
         } catch (RuntimeException e) {
@@ -164,8 +166,8 @@ public final class SlotProtocol {
     }
 
     /** Codecs for its messages and states, for one thread. */
-    public ReferenceCodecs<Batch> codecs() {
-        return shared == null ? new ReferenceCodecs<>(protocol, Batch.class) : shared;
+    public ReferenceCodecs<LogBatch> codecs() {
+        return shared == null ? new ReferenceCodecs<>(protocol, LogBatch.class) : shared;
     }
 
     /** The constraint that rules out a group of n voters, if one does. */
@@ -181,7 +183,7 @@ public final class SlotProtocol {
     /** Who has promised a lease listens only to its holder, which would stall a protocol whose followers talk to each other. */
     public boolean allowsLeases() {
         return paths.polls()
-                && IntStream.rangeClosed(3, Limits.MEMBERS)
+                && IntStream.rangeClosed(3, LogLimits.MEMBERS)
                         .filter(n -> refuses(n).isEmpty())
                         .limit(1)
                         .anyMatch(this::isStar);
@@ -189,7 +191,7 @@ public final class SlotProtocol {
 
     private boolean isStar(int n) {
         try {
-            return FirstPhase.isStar(this, n);
+            return FirstPhaseProbe.isStar(this, n);
         } catch (RuntimeException e) {
             // as for the other fast paths: the samples must not keep a member from starting
             return false;
@@ -202,8 +204,8 @@ public final class SlotProtocol {
     }
 
     /** Whether the leader may forget this proposal in a crash. For {@link SlotPaxos} that holds of all. */
-    boolean mayForget(int n, Batch first, Batch later) {
-        return paths.early() && (protocol.type() == SlotPaxos.class || FirstPhase.forgets(this, n, first, later));
+    boolean mayForget(int n, LogBatch first, LogBatch later) {
+        return paths.early() && (protocol.type() == SlotPaxos.class || FirstPhaseProbe.forgets(this, n, first, later));
     }
 
     /** Whether a step in the round need not be stored, when the state at the start of the other round is. */
@@ -214,9 +216,9 @@ public final class SlotProtocol {
 
     /** Compares them as they would be stored, since a user's {@code equals} may ignore a part. */
     synchronized boolean haveEqualStates(ProcessHost<?> one, ProcessHost<?> other) {
-        ReferenceCodecs<Batch> codecs = comparing == null ? codecs() : comparing;
+        ReferenceCodecs<LogBatch> codecs = comparing == null ? codecs() : comparing;
         comparing = codecs;
-        List<Batch> values = new ArrayList<>();
+        List<LogBatch> values = new ArrayList<>();
         return Arrays.equals(codecs.writeState(state(one), values), codecs.writeState(state(other), values));
     }
 
@@ -238,7 +240,7 @@ public final class SlotProtocol {
         return rounds;
     }
 
-    Object input(Batch first, Batch later) {
+    Object input(LogBatch first, LogBatch later) {
         try {
             return pair == null ? first : pair.newInstance(first, later);
         } catch (ReflectiveOperationException e) {

@@ -9,12 +9,12 @@ final class DamageException extends IOException {
 
     private final String what;
 
-    DamageException(Volume volume, String file, long offset, String how) {
+    DamageException(StorageVolume volume, String file, long offset, String how) {
         this(volume, file + " at offset " + offset + " " + how);
     }
 
-    DamageException(Volume volume, String what) {
-        super("the log store " + volume + " is damaged: " + what + "; " + Advice.REPLACE);
+    DamageException(StorageVolume volume, String what) {
+        super("the log store " + volume + " is damaged: " + what + "; " + StoreRepairAdvice.REPLACE);
         this.what = what;
     }
 

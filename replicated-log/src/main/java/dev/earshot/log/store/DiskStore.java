@@ -1,6 +1,6 @@
 package dev.earshot.log.store;
 
-import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.LogLimits;
 import dev.earshot.runtime.identity.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A store in a folder, with group commit: entries fill one block while the syncer writes the other. It has no clock,
  * and no thread but the syncer's. docs/formats/log-store.md describes the files.
  */
-public final class DiskStore implements Store, Upkeep {
+public final class DiskStore implements LogStore, StoreIntegrity {
     /** The default size of a segment, in bytes. */
     public static final long SEGMENT_BYTES = 64 << 20;
 
@@ -30,47 +30,48 @@ public final class DiskStore implements Store, Upkeep {
     /** With this file, the operator says that a copied folder is the latest. */
     private static final String MOVED = ".moved";
 
-    static final Pattern DISPOSABLE = Pattern.compile(Segments.NAMES + "|" + Snapshots.NAMES + "|draft-\\d+");
+    static final Pattern DISPOSABLE = Pattern.compile(WriteAheadLog.NAMES + "|" + SnapshotStore.NAMES + "|draft-\\d+");
     private static final Pattern TOLERATED = Pattern.compile("meta|meta\\.next|lock|lost\\+found|\\..*");
 
-    private final Volume volume;
+    private final StorageVolume volume;
     private final long disk;
     private final Executor syncer;
     private final Runnable onSynced;
-    private final Snapshots snapshots;
-    private final Marks marks;
-    private final Scrubber scrubber;
-    private final EntryFormat format = new EntryFormat();
-    private final Map<String, List<Entry>> recovered = new HashMap<>();
+    private final SnapshotStore snapshots;
+    private final SyncPointTable marks;
+    private final StoreScrubber scrubber;
+    private final WalEntryFormat format = new WalEntryFormat();
+    private final Map<String, List<WalEntry>> recovered = new HashMap<>();
     private long requested;
     private volatile long synced;
     private volatile @Nullable UncheckedIOException failure;
 
     // held while the segments are written, and taken before the lock of this object
     private final Object writing = new Object();
-    private final Segments segments;
-    private Block drained;
+    private final WriteAheadLog segments;
+    private WalBlock drained;
     private boolean closed;
 
     // guarded by this object
-    private Block filling = new Block();
+    private WalBlock filling = new WalBlock();
     private long appended;
     private boolean wantsSync;
     private boolean wantsCheckpoint;
     private boolean isScheduled;
 
-    private DiskStore(Volume volume, Meta meta, long start, Executor syncer, Runnable onSynced, long segmentBytes)
+    private DiskStore(
+            StorageVolume volume, StoreManifest meta, long start, Executor syncer, Runnable onSynced, long segmentBytes)
             throws IOException {
         this.volume = volume;
         this.disk = meta.disk();
         this.syncer = syncer;
         this.onSynced = onSynced;
         List<String> files = volume.list();
-        snapshots = new Snapshots(volume, files, meta.snapshots());
+        snapshots = new SnapshotStore(volume, files, meta.snapshots());
         marks = meta.marks();
-        segments = new Segments(volume, meta, snapshots, segmentBytes);
+        segments = new WriteAheadLog(volume, meta, snapshots, segmentBytes);
         drained = segments.scan(files, (entries, slots) -> format.read(entries, snapshots, marks, recovered, slots));
-        scrubber = new Scrubber(volume, meta.secret(), segments, snapshots, this::attempt);
+        scrubber = new StoreScrubber(volume, meta.secret(), segments, snapshots, this::attempt);
         marks.foundAt(volume.place());
         if (files.contains(MOVED)) {
             marks.confirmPlace();
@@ -103,7 +104,7 @@ public final class DiskStore implements Store, Upkeep {
      * @throws UncheckedIOException if it is damaged, or the disk fails
      */
     public static DiskStore open(
-            Volume volume,
+            StorageVolume volume,
             String member,
             Identity identity,
             LongSupplier random,
@@ -114,11 +115,11 @@ public final class DiskStore implements Store, Upkeep {
     }
 
     /**
-     * Like {@link #open(Volume, String, Identity, LongSupplier, Executor, Runnable, long)}, for a protocol whose states
+     * Like {@link #open(StorageVolume, String, Identity, LongSupplier, Executor, Runnable, long)}, for a protocol whose states
      * may have aliases. Its store has format 2 before the first alias is written.
      */
     public static DiskStore open(
-            Volume volume,
+            StorageVolume volume,
             String member,
             Identity identity,
             boolean hasAliases,
@@ -130,7 +131,7 @@ public final class DiskStore implements Store, Upkeep {
             throw new IllegalArgumentException("a segment has from 16 KiB to 1 GiB, not " + segmentBytes + " bytes");
         }
         try {
-            Meta meta = claim(volume, member, identity, random);
+            StoreManifest meta = claim(volume, member, identity, random);
             return new DiskStore(
                     volume,
                     hasAliases ? meta.withAliases() : meta,
@@ -148,17 +149,18 @@ public final class DiskStore implements Store, Upkeep {
         }
     }
 
-    private static Meta claim(Volume volume, String member, Identity identity, LongSupplier random) throws IOException {
+    private static StoreManifest claim(StorageVolume volume, String member, Identity identity, LongSupplier random)
+            throws IOException {
         List<String> files = volume.list();
-        Rewrite.refuseUnfinished(volume, files);
-        if (!files.contains(Meta.FILE)) {
+        StoreRebuilder.refuseUnfinished(volume, files);
+        if (!files.contains(StoreManifest.FILE)) {
             // before the lock, which would leave a file in somebody else's folder
             refuseForeign(volume, files);
         }
         lock(volume);
         files = volume.list();
-        if (files.contains(Meta.FILE)) {
-            Meta meta = Meta.read(volume).claimedBy(volume, member, identity);
+        if (files.contains(StoreManifest.FILE)) {
+            StoreManifest meta = StoreManifest.read(volume).claimedBy(volume, member, identity);
             refuseForeign(volume, files);
             if (meta.marks().rollback() != null) {
                 throw rollback(volume, meta.marks());
@@ -166,35 +168,37 @@ public final class DiskStore implements Store, Upkeep {
             return meta;
         }
         if (files.stream().anyMatch(DISPOSABLE.asMatchPredicate())) {
-            throw new DamageException(volume, Meta.FILE + " is missing");
+            throw new DamageException(volume, StoreManifest.FILE + " is missing");
         }
-        Meta meta = Meta.blank(member, identity, random);
+        StoreManifest meta = StoreManifest.blank(member, identity, random);
         meta.write(volume, meta.segments(), meta.snapshots());
         return meta;
     }
 
-    static void lock(Volume volume) throws IOException {
+    static void lock(StorageVolume volume) throws IOException {
         if (!volume.lock()) {
-            throw Meta.refusal(volume, "is in use by a member that is running; stop that one, or name another folder");
+            throw StoreManifest.refusal(
+                    volume, "is in use by a member that is running; stop that one, or name another folder");
         }
     }
 
-    private static UncheckedIOException rollback(Volume volume, Marks marks) {
+    private static UncheckedIOException rollback(StorageVolume volume, SyncPointTable marks) {
         String message = "the log store " + volume + " " + marks.rollback()
                 + ", so it could vote twice; start the member with its latest folder; if there is none, "
-                + Advice.REPLACE;
+                + StoreRepairAdvice.REPLACE;
         return new UncheckedIOException(message, new IOException(message));
     }
 
-    static void refuseForeign(Volume volume, List<String> files) {
+    static void refuseForeign(StorageVolume volume, List<String> files) {
         for (String name : files) {
             if (!DISPOSABLE.matcher(name).matches() && !TOLERATED.matcher(name).matches()) {
-                throw Meta.refusal(volume, "has the foreign file '" + name + "'; give the store a folder of its own");
+                throw StoreManifest.refusal(
+                        volume, "has the foreign file '" + name + "'; give the store a folder of its own");
             }
         }
     }
 
-    static UncheckedIOException explain(Volume volume, Throwable e) {
+    static UncheckedIOException explain(StorageVolume volume, Throwable e) {
         if (e instanceof DamageException damage) {
             return new UncheckedIOException(damage.getMessage(), damage);
         }
@@ -217,14 +221,14 @@ public final class DiskStore implements Store, Upkeep {
     }
 
     @Override
-    public List<Entry> recover(String log) {
+    public List<WalEntry> recover(String log) {
         return Objects.requireNonNullElse(recovered.remove(log), List.of());
     }
 
     @Override
-    public long append(String log, Entry entry) {
-        if (log.length() > Limits.NAME) {
-            throw new IllegalArgumentException("the name of a log has at most " + Limits.NAME + " characters");
+    public long append(String log, WalEntry entry) {
+        if (log.length() > LogLimits.NAME) {
+            throw new IllegalArgumentException("the name of a log has at most " + LogLimits.NAME + " characters");
         }
         if (isFull()) {
             attempt(this::flush);
@@ -277,7 +281,7 @@ public final class DiskStore implements Store, Upkeep {
     }
 
     private void flush() throws IOException {
-        Block full;
+        WalBlock full;
         long ticket;
         synchronized (this) {
             wantsSync = false;
@@ -310,7 +314,7 @@ public final class DiskStore implements Store, Upkeep {
     }
 
     /** Nothing is written after a failure: a second sync could report success for pages that the first one dropped. */
-    private void attempt(Snapshots.Action action) {
+    private void attempt(SnapshotStore.Action action) {
         synchronized (writing) {
             try {
                 if (failure == null) {
@@ -365,12 +369,12 @@ public final class DiskStore implements Store, Upkeep {
     }
 
     @Override
-    public Upkeep upkeep() {
+    public StoreIntegrity upkeep() {
         return this;
     }
 
     @Override
-    public Marks marks() {
+    public SyncPointTable marks() {
         return marks;
     }
 
@@ -394,12 +398,12 @@ public final class DiskStore implements Store, Upkeep {
 
     @Override
     public @Nullable String checkSnapshot(String log) {
-        return snapshots.check(Snapshots.key(log));
+        return snapshots.check(SnapshotStore.key(log));
     }
 
     @Override
     public void condemnSnapshot(String log) {
-        snapshots.condemn(Snapshots.name(Snapshots.key(log), snapshots.slot(log)));
+        snapshots.condemn(SnapshotStore.name(SnapshotStore.key(log), snapshots.slot(log)));
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A folder of the file system. */
-final class FolderVolume implements Volume {
+final class FolderVolume implements StorageVolume {
     /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
@@ -121,7 +121,7 @@ final class FolderVolume implements Volume {
     }
 
     /** An interrupt that a state machine or a callback has left on this thread would close the channel. */
-    private static void uninterrupted(Snapshots.Action action) throws IOException {
+    private static void uninterrupted(SnapshotStore.Action action) throws IOException {
         boolean wasInterrupted = Thread.interrupted();
         try {
             action.run();

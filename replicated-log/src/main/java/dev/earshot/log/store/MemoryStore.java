@@ -14,7 +14,7 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A store that is not durable. It keeps the latest snapshot of each log, of less than 2 GiB, on the heap. */
-public final class MemoryStore implements Store {
+public final class MemoryStore implements LogStore {
     private final long disk;
     private final Map<String, Image> snapshots = new ConcurrentHashMap<>();
     private long appended;
@@ -35,12 +35,12 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public List<Entry> recover(String log) {
+    public List<WalEntry> recover(String log) {
         return List.of();
     }
 
     @Override
-    public long append(String log, Entry entry) {
+    public long append(String log, WalEntry entry) {
         return ++appended;
     }
 

@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /** An open snapshot: the content in pieces with a checksum each, and then a trailer with its size and checksum. */
-record SnapshotFile(Volume volume, String name, Volume.File file, long slot, long size, int checksum)
-        implements Store.Snapshot {
+record SnapshotFile(StorageVolume volume, String name, StorageVolume.File file, long slot, long size, int checksum)
+        implements LogStore.Snapshot {
     static final int PIECE = 1 << 16;
     static final int STRIDE = PIECE + Integer.BYTES;
     static final int TRAILER = 16;
 
-    static SnapshotFile open(Volume volume, String name, long slot) throws IOException {
-        Volume.File file;
+    static SnapshotFile open(StorageVolume volume, String name, long slot) throws IOException {
+        StorageVolume.File file;
         try {
             file = volume.open(name);
         } catch (NoSuchFileException e) {

@@ -3,10 +3,10 @@ package dev.earshot.log.typed;
 import akka.actor.ActorSystem;
 import akka.pattern.StatusReply;
 import com.typesafe.config.Config;
-import dev.earshot.runtime.typed.AnsweringMailbox;
+import dev.earshot.runtime.typed.RejectingMailbox;
 
 /** The mailbox of a log's actor. Akka creates it by its name in {@code reference.conf}. */
-final class LogMailbox extends AnsweringMailbox {
+final class LogMailbox extends RejectingMailbox {
     LogMailbox(ActorSystem.Settings unusedSettings, Config config) {
         super(config);
     }

@@ -25,7 +25,7 @@ class BackupFileTest {
     private static byte[] piece(long slot, byte[] request) {
         CRC32C crc = new CRC32C();
         crc.update(CONTENT);
-        return ByteBuffer.allocate(Export.HEAD + 2)
+        return ByteBuffer.allocate(BackupSender.HEAD + 2)
                 .putLong(slot)
                 .putLong(CONTENT.length)
                 .putInt((int) crc.getValue())
@@ -34,7 +34,7 @@ class BackupFileTest {
     }
 
     private Path saved() throws IOException {
-        return Download.save("a", folder.resolve("a"), false, request -> piece(1, request))
+        return BackupDownload.save("a", folder.resolve("a"), false, request -> piece(1, request))
                 .path();
     }
 
@@ -75,8 +75,9 @@ class BackupFileTest {
         Path file = saved();
         AtomicLong slot = new AtomicLong();
 
-        Download.save("a", file, false, request -> piece(Math.min(slot.incrementAndGet(), 2), request));
-        assertThatThrownBy(() -> Download.save("a", file, false, request -> piece(slot.incrementAndGet(), request)))
+        BackupDownload.save("a", file, false, request -> piece(Math.min(slot.incrementAndGet(), 2), request));
+        assertThatThrownBy(
+                        () -> BackupDownload.save("a", file, false, request -> piece(slot.incrementAndGet(), request)))
                 .hasMessage("the connection broke 8 times");
 
         assertThat(BackupFile.read(file).slot()).isEqualTo(2);
@@ -94,13 +95,13 @@ class BackupFileTest {
     void a_later_or_damaged_backup_or_that_of_another_name_is_replaced_only_on_demand() throws IOException {
         Path file = saved();
 
-        assertThatThrownBy(() -> Download.save("a", file, false, request -> piece(0, request)))
+        assertThatThrownBy(() -> BackupDownload.save("a", file, false, request -> piece(0, request)))
                 .hasMessageContaining("is a backup up to slot 1 of a log that now ends at slot 0");
-        assertThatThrownBy(() -> Download.save("b", file, false, request -> piece(2, request)))
+        assertThatThrownBy(() -> BackupDownload.save("b", file, false, request -> piece(2, request)))
                 .hasMessageContaining("is the backup of another log");
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 20));
         assertThatThrownBy(this::saved).hasMessageContaining("is a damaged backup");
-        Download.save("b", file, true, request -> piece(0, request));
+        BackupDownload.save("b", file, true, request -> piece(0, request));
 
         assertThat(BackupFile.read(file).log()).isEqualTo("b");
         assertThat(folder.toFile().list()).containsExactly("a");

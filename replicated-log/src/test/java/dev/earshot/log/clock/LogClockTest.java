@@ -3,8 +3,8 @@ package dev.earshot.log.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Seat;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +23,14 @@ class LogClockTest {
     private final List<String> notices = new ArrayList<>();
     private long date = 50 * YEAR;
     private long monotonic;
-    private Clocks clocks;
+    private MemberClocks clocks;
     private LogClock clock;
 
     private void start(long timeInLog) {
-        List<Seat> voters = Stream.of("p0", "p1", "p2")
-                .map(name -> new Seat(name, "", 1, Seat.Role.VOTER))
+        List<ConfiguredMember> voters = Stream.of("p0", "p1", "p2")
+                .map(name -> new ConfiguredMember(name, "", 1, ConfiguredMember.Role.VOTER))
                 .toList();
-        clocks = new Clocks(
+        clocks = new MemberClocks(
                 "p0", 1, () -> monotonic * 1_000_000, () -> date + errors.get("p0"), notices::add, 1_000_000_000);
         clock = new LogClock(clocks, () -> voters, errors::containsKey);
         clock.restored(timeInLog);
@@ -54,7 +54,7 @@ class LogClockTest {
     private long errorAfter(long millis) {
         pass(millis);
         long time = clock.propose();
-        clock.applied(new Batch(time, 0, "p0", List.of()), time);
+        clock.applied(new LogBatch(time, 0, "p0", List.of()), time);
         return time - date;
     }
 
@@ -105,7 +105,7 @@ class LogClockTest {
         for (int step = 0; step < 200; step++) {
             errors.merge("p0", 100L, Long::sum);
 
-            assertThat(errorAfter(100)).isBetween(0L, WallClock.TOLERANCE);
+            assertThat(errorAfter(100)).isBetween(0L, WallClockEstimate.TOLERANCE);
         }
     }
 
@@ -166,7 +166,7 @@ class LogClockTest {
     void among_members_that_tell_no_time_the_own_clock_counts() {
         start(date - HOUR);
 
-        clocks.heard("p1", Clocks.UNTOLD);
+        clocks.heard("p1", MemberClocks.UNTOLD);
 
         assertThat(errorAfter(0)).isZero();
     }

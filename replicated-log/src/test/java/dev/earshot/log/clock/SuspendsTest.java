@@ -2,8 +2,8 @@ package dev.earshot.log.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Seat;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ class SuspendsTest {
         private final SplittableRandom random;
         private final List<ArrayDeque<String>> echoes = new ArrayList<>();
         private final List<ArrayDeque<Frame>> frames = new ArrayList<>();
-        private final Clocks clocks;
+        private final MemberClocks clocks;
         private final LogClock clock;
         private long date = 1_700_000_000_000L;
         private long monotonic;
@@ -43,8 +43,8 @@ class SuspendsTest {
             this.seed = seed;
             random = new SplittableRandom(seed);
             up = 1 + 2 * random.nextInt(3);
-            List<Seat> voters = IntStream.range(0, up)
-                    .mapToObj(p -> new Seat("p" + p, "", 1, Seat.Role.VOTER))
+            List<ConfiguredMember> voters = IntStream.range(0, up)
+                    .mapToObj(p -> new ConfiguredMember("p" + p, "", 1, ConfiguredMember.Role.VOTER))
                     .toList();
             for (int p = 0; p < up; p++) {
                 echoes.add(new ArrayDeque<>());
@@ -54,7 +54,7 @@ class SuspendsTest {
                     frames.get(p).add(new Frame(date, ""));
                 }
             }
-            clocks = new Clocks("p0", 1, () -> monotonic * 1_000_000, () -> date, notice -> {}, 1_000_000_000);
+            clocks = new MemberClocks("p0", 1, () -> monotonic * 1_000_000, () -> date, notice -> {}, 1_000_000_000);
             clock = new LogClock(clocks, () -> voters, name -> name.charAt(1) - '0' < up);
             clock.restored(time);
         }
@@ -99,7 +99,7 @@ class SuspendsTest {
             if (clock.isKnown()) {
                 long proposed = clock.propose();
                 time = Math.max(time, proposed);
-                clock.applied(new Batch(proposed, 0, "p0", List.of()), time);
+                clock.applied(new LogBatch(proposed, 0, "p0", List.of()), time);
                 if (time > date || time + clock.doubt() < date - 500) {
                     throw new AssertionError("seed " + seed + ": the log is " + (date - time)
                             + " ms behind, with a doubt of " + clock.doubt());

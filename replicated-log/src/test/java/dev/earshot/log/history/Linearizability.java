@@ -45,14 +45,14 @@ public final class Linearizability {
     }
 
     private final List<Operation> operations;
-    private final Foresight foresight;
+    private final SearchPruning foresight;
     private final Set<State> seen = new HashSet<>();
     private final ArrayDeque<State> stack = new ArrayDeque<>();
 
     private Linearizability(List<Operation> operations) {
         this.operations = operations;
         operations.sort(Comparator.comparingLong(Operation::invoked));
-        foresight = new Foresight(operations);
+        foresight = new SearchPruning(operations);
     }
 
     /**

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.log.data.Answers;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Config;
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.data.Mark;
-import dev.earshot.log.message.Frame;
-import dev.earshot.log.message.Message;
-import dev.earshot.log.message.Packet;
-import dev.earshot.log.message.Stamp;
+import dev.earshot.log.data.ChunkAnswers;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipConfig;
+import dev.earshot.log.data.RequestChunk;
+import dev.earshot.log.data.SyncPoint;
+import dev.earshot.log.message.LogFrame;
+import dev.earshot.log.message.LogMessage;
+import dev.earshot.log.message.LogPacket;
+import dev.earshot.log.message.RollbackStamp;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
@@ -52,51 +52,60 @@ class WireTest {
     /** What version 2 adds. */
     private List<Case> casesOf2() {
         List<Case> cases = new ArrayList<>();
-        Hello hello = new Hello("shop", "p0", "", 1, new byte[0], 2);
-        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), Hello::read));
-        for (Stamp stamp : Arrays.asList(null, new Stamp(new Mark(21, 2, 3), new Mark(4, 5, 6), new Mark(21, 8, 9)))) {
-            Frame frame = new Frame(21, -22, true, List.of(), 2, 23, stamp);
+        ConnectionHello hello = new ConnectionHello("shop", "p0", "", 1, new byte[0], 2);
+        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), ConnectionHello::read));
+        for (RollbackStamp stamp : Arrays.asList(
+                null, new RollbackStamp(new SyncPoint(21, 2, 3), new SyncPoint(4, 5, 6), new SyncPoint(21, 8, 9)))) {
+            LogFrame frame = new LogFrame(21, -22, true, List.of(), 2, 23, stamp);
             cases.add(new Case("heartbeat", frame, write(frame).get(0), format::read2));
         }
-        for (Question.Kind kind : List.of(Question.Kind.BACKUP, Question.Kind.DIAGNOSIS)) {
+        for (ClientQuery.Kind kind : List.of(ClientQuery.Kind.BACKUP, ClientQuery.Kind.DIAGNOSIS)) {
             cases.add(new Case(
                     "question",
                     List.of(12L, kind, new byte[0]),
-                    Samples.bytes(ClientFormat.question(12, kind, new byte[0])),
-                    in -> List.of(in.getLong(), Wire.choice(in, Question.Kind.values()), Wire.bytes(in, 2))));
+                    Samples.bytes(ClientWireFormat.question(12, kind, new byte[0])),
+                    in -> List.of(
+                            in.getLong(),
+                            EnvelopeFormat.choice(in, ClientQuery.Kind.values()),
+                            EnvelopeFormat.bytes(in, 2))));
         }
         return cases;
     }
 
     private List<Case> casesOf1() {
         List<Case> cases = new ArrayList<>();
-        for (Message message : Samples.MESSAGES) {
-            Frame frame = Samples.frame(List.of(message));
+        for (LogMessage message : Samples.MESSAGES) {
+            LogFrame frame = Samples.frame(List.of(message));
             cases.add(new Case(
                     message.getClass().getSimpleName(), frame, write(frame).get(0), format::read));
         }
-        Frame heartbeat = new Frame(21, -22, false, List.of());
+        LogFrame heartbeat = new LogFrame(21, -22, false, List.of());
         cases.add(new Case("heartbeat", heartbeat, write(heartbeat).get(0), format::read));
-        Hello hello = new Hello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2}, 1);
-        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), Hello::read));
-        cases.add(new Case("relay", Samples.CHUNK, Samples.bytes(ClientFormat.relay(Samples.CHUNK)), Wire::chunk));
+        ConnectionHello hello =
+                new ConnectionHello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2}, 1);
+        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), ConnectionHello::read));
+        cases.add(new Case(
+                "relay", Samples.CHUNK, Samples.bytes(ClientWireFormat.relay(Samples.CHUNK)), EnvelopeFormat::chunk));
         byte[] query = {3, 4};
         cases.add(new Case(
                 "question",
-                List.of(12L, Question.Kind.LEASE, query),
-                Samples.bytes(ClientFormat.question(12, Question.Kind.LEASE, query)),
-                in -> List.of(in.getLong(), Wire.choice(in, Question.Kind.values()), Wire.bytes(in, 2))));
-        for (Reply reply : Samples.REPLIES) {
+                List.of(12L, ClientQuery.Kind.LEASE, query),
+                Samples.bytes(ClientWireFormat.question(12, ClientQuery.Kind.LEASE, query)),
+                in -> List.of(
+                        in.getLong(),
+                        EnvelopeFormat.choice(in, ClientQuery.Kind.values()),
+                        EnvelopeFormat.bytes(in, 2))));
+        for (ClientReply reply : Samples.REPLIES) {
             cases.add(new Case(
                     reply.getClass().getSimpleName(),
                     List.of(true, reply),
-                    Samples.bytes(ClientFormat.reply(true, reply)),
-                    in -> List.of(Wire.flag(in), ClientFormat.reply(in))));
+                    Samples.bytes(ClientWireFormat.reply(true, reply)),
+                    in -> List.of(EnvelopeFormat.flag(in), ClientWireFormat.reply(in))));
         }
         return cases;
     }
 
-    private List<byte[]> write(Frame frame) {
+    private List<byte[]> write(LogFrame frame) {
         List<byte[]> envelopes = new ArrayList<>();
         format.write(frame, envelope -> envelopes.add(Samples.bytes(envelope)));
         return envelopes;
@@ -106,7 +115,7 @@ class WireTest {
         return ByteBuffer.wrap(envelope).position(HEAD);
     }
 
-    private List<Packet> packets(List<byte[]> envelopes) {
+    private List<LogPacket> packets(List<byte[]> envelopes) {
         return envelopes.stream()
                 .flatMap(envelope -> format.read(body(envelope)).packets().stream())
                 .toList();
@@ -119,9 +128,9 @@ class WireTest {
     @Test
     void every_kind_of_message_has_a_sample() {
         assertThat(Samples.MESSAGES.stream().<Class<?>>map(Object::getClass))
-                .hasSameElementsAs(records(Message.class).toList());
+                .hasSameElementsAs(records(LogMessage.class).toList());
         assertThat(Samples.REPLIES.stream().<Class<?>>map(Object::getClass))
-                .hasSameElementsAs(records(Reply.class).toList());
+                .hasSameElementsAs(records(ClientReply.class).toList());
     }
 
     @Test
@@ -179,22 +188,22 @@ class WireTest {
     @Test
     void numbers_and_configurations_that_no_member_sends_are_refused() {
         byte[][] commands = {{1}};
-        List<Message> wrong = List.of(
-                new Message.Wake(1, -1),
-                new Message.Ahead(1, Integer.MAX_VALUE),
-                new Message.Decided(-1, Samples.BATCH),
-                new Message.Offer(Long.MAX_VALUE, Samples.BATCH),
-                new Message.FetchPiece(1, -1),
-                new Message.Probed(1, 1, -1),
-                new Message.Piece(1, 2, 0, 2, new byte[1]),
-                new Message.Piece(1, 1 << 30, 0, 0, new byte[Limits.PIECE + 1]),
-                new Message.Submit(Chunk.of(1, 0, 0, 0, Chunk.Kind.COMMAND, commands), true),
-                new Message.Submit(Chunk.of(1, 0, 2, 2, Chunk.Kind.COMMAND, commands), true),
-                new Message.Submit(Chunk.of(1, 0, 1, 0, Chunk.Kind.CHANGE, commands), true),
-                new Message.Genesis(new Config(List.of(Samples.VOTER, Samples.LEARNER), "p2", 0)),
-                new Message.Genesis(new Config(List.of(Samples.VOTER, Samples.VOTER), "p0", 0)));
+        List<LogMessage> wrong = List.of(
+                new LogMessage.Wake(1, -1),
+                new LogMessage.Ahead(1, Integer.MAX_VALUE),
+                new LogMessage.Decided(-1, Samples.BATCH),
+                new LogMessage.Offer(Long.MAX_VALUE, Samples.BATCH),
+                new LogMessage.FetchPiece(1, -1),
+                new LogMessage.Probed(1, 1, -1),
+                new LogMessage.Piece(1, 2, 0, 2, new byte[1]),
+                new LogMessage.Piece(1, 1 << 30, 0, 0, new byte[LogLimits.PIECE + 1]),
+                new LogMessage.Submit(RequestChunk.of(1, 0, 0, 0, RequestChunk.Kind.COMMAND, commands), true),
+                new LogMessage.Submit(RequestChunk.of(1, 0, 2, 2, RequestChunk.Kind.COMMAND, commands), true),
+                new LogMessage.Submit(RequestChunk.of(1, 0, 1, 0, RequestChunk.Kind.CHANGE, commands), true),
+                new LogMessage.Genesis(new MembershipConfig(List.of(Samples.VOTER, Samples.LEARNER), "p2", 0)),
+                new LogMessage.Genesis(new MembershipConfig(List.of(Samples.VOTER, Samples.VOTER), "p0", 0)));
 
-        for (Message message : wrong) {
+        for (LogMessage message : wrong) {
             List<byte[]> envelopes = write(Samples.frame(List.of(message)));
             assertThatThrownBy(() -> packets(envelopes), "%s", message).isInstanceOf(MalformedException.class);
         }
@@ -202,11 +211,11 @@ class WireTest {
 
     @Test
     void a_frame_of_many_logs_is_split_between_its_packets() {
-        List<Packet> packets = IntStream.range(0, 30_000)
-                .mapToObj(i -> new Packet("log" + i, 1, i, i, i, i, List.of(new Message.Fetch())))
+        List<LogPacket> packets = IntStream.range(0, 30_000)
+                .mapToObj(i -> new LogPacket("log" + i, 1, i, i, i, i, List.of(new LogMessage.Fetch())))
                 .toList();
 
-        List<byte[]> envelopes = write(new Frame(1, 2, true, packets));
+        List<byte[]> envelopes = write(new LogFrame(1, 2, true, packets));
 
         assertThat(envelopes.size()).isEqualTo(2);
         assertThat(packets(envelopes).equals(packets)).isTrue();
@@ -214,11 +223,11 @@ class WireTest {
 
     @Test
     void only_the_last_part_of_a_split_packet_has_its_commit() {
-        List<Message> messages = LongStream.range(0, FrameFormat.ITEMS + 10)
-                .<Message>mapToObj(Message.Canvass::new)
+        List<LogMessage> messages = LongStream.range(0, FrameFormat.ITEMS + 10)
+                .<LogMessage>mapToObj(LogMessage.PreVote::new)
                 .toList();
 
-        List<Packet> parts = packets(write(Samples.frame(messages)));
+        List<LogPacket> parts = packets(write(Samples.frame(messages)));
 
         assertThat(parts.stream().map(part -> List.of(part.commit(), part.index(), part.touched(), part.floor())))
                 .containsExactly(List.of(0L, 0L, 44L, 0L), List.of(40L, 92L, 44L, 38L));
@@ -232,8 +241,8 @@ class WireTest {
     @Test
     @Tag("slow")
     void a_packet_is_split_at_16_MiB_and_its_rest_is_dropped_when_there_is_no_room() {
-        Frame frame =
-                Samples.frame(Collections.nCopies(70, new Message.Piece(1, 1 << 30, 0, 0, new byte[Limits.PIECE])));
+        LogFrame frame = Samples.frame(
+                Collections.nCopies(70, new LogMessage.Piece(1, 1 << 30, 0, 0, new byte[LogLimits.PIECE])));
         List<byte[]> first = new ArrayList<>();
 
         format.write(frame, envelope -> !first.add(Samples.bytes(envelope)));
@@ -246,27 +255,28 @@ class WireTest {
     @Test
     @Tag("slow")
     void answers_beyond_the_limit_are_marked_and_the_others_arrive() {
-        byte[] large = new byte[Limits.ANSWERS / 2 + 1];
-        Answers answers = new Answers(1, 1, 1, new byte[][] {large, large, {}, {1}});
-        byte[] bytes = Samples.bytes(ClientFormat.reply(true, new Reply.Applied(answers)));
+        byte[] large = new byte[LogLimits.ANSWERS / 2 + 1];
+        ChunkAnswers answers = new ChunkAnswers(1, 1, 1, new byte[][] {large, large, {}, {1}});
+        byte[] bytes = Samples.bytes(ClientWireFormat.reply(true, new ClientReply.Applied(answers)));
 
-        byte[][] read = ((Reply.Applied) ClientFormat.reply(body(bytes).position(HEAD + 1)))
+        byte[][] read = ((ClientReply.Applied)
+                        ClientWireFormat.reply(body(bytes).position(HEAD + 1)))
                 .answers()
                 .answers();
 
-        assertThat(Stream.of(read).map(answer -> answer == Answers.OMITTED ? -1 : answer.length))
+        assertThat(Stream.of(read).map(answer -> answer == ChunkAnswers.OMITTED ? -1 : answer.length))
                 .containsExactly(large.length, -1, 0, 1);
     }
 
     @Test
     void an_address_is_a_host_and_a_port() {
-        assertThat(Address.parse("[::1]:7400"))
-                .isEqualTo(new Address("::1", 7400))
+        assertThat(HostPort.parse("[::1]:7400"))
+                .isEqualTo(new HostPort("::1", 7400))
                 .hasToString("[::1]:7400");
-        assertThat(Address.parse("localhost:65535")).isEqualTo(new Address("localhost", 65535));
+        assertThat(HostPort.parse("localhost:65535")).isEqualTo(new HostPort("localhost", 65535));
         for (String wrong : List.of("", "localhost", "::1:7400", "localhost:0", "localhost:65536", "a b:1")) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> Address.parse(wrong))
+                    .isThrownBy(() -> HostPort.parse(wrong))
                     .withMessage(
                             "'%s' is no address; give host:port with a port from 1 to 65535, such as 127.0.0.1:7400 or"
                                     + " [::1]:7400",
@@ -276,10 +286,10 @@ class WireTest {
 
     @Test
     void an_address_from_another_end_is_loopback_unless_any_is_allowed() {
-        Address elsewhere = new Address("member.invalid", 7400);
+        HostPort elsewhere = new HostPort("member.invalid", 7400);
 
         assertThat(elsewhere.allowed(true)).isEqualTo(elsewhere);
-        assertThat(new Address("::1", 7400).allowed(false).port()).isEqualTo(7400);
+        assertThat(new HostPort("::1", 7400).allowed(false).port()).isEqualTo(7400);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> elsewhere.allowed(false))
                 .withMessage("member.invalid:7400 is not loopback, and there is no TLS");
@@ -288,7 +298,7 @@ class WireTest {
     @Test
     void a_notice_is_given_once_and_on_one_line() {
         List<String> lines = new ArrayList<>();
-        Notices notices = new Notices(lines::add);
+        NoticeThrottle notices = new NoticeThrottle(lines::add);
 
         Stream.of("a\nb", "c", "a\nb").forEach(notices);
         IntStream.range(0, 1000).forEach(i -> notices.accept("line " + i));

@@ -1,6 +1,6 @@
 package dev.earshot.log.processes;
 
-import dev.earshot.log.net.Address;
+import dev.earshot.log.net.HostPort;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -28,6 +28,6 @@ final class FreePorts {
     }
 
     static String address(int port) {
-        return new Address(InetAddress.getLoopbackAddress().getHostAddress(), port).toString();
+        return new HostPort(InetAddress.getLoopbackAddress().getHostAddress(), port).toString();
     }
 }

@@ -1,7 +1,7 @@
 package dev.earshot.log.processes;
 
-import dev.earshot.log.Internals;
 import dev.earshot.log.LogHost;
+import dev.earshot.log.LogInternals;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
 import dev.earshot.log.replay.EventFile;
@@ -56,7 +56,7 @@ public final class MemberMain {
 
     /** Snapshots are frequent, so that restarts and catching up use them. */
     static LogHost.Builder builder(Algorithm algorithm, Path folder, SlotObserver observer) {
-        return Internals.observe(LogHost.builder(), name -> observer)
+        return LogInternals.observe(LogHost.builder(), name -> observer)
                 .protocol(algorithm.protocol().protocol())
                 .directory(folder)
                 .timeout(Duration.ofMillis(500))

@@ -3,12 +3,12 @@ package dev.earshot.log.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.LogFrame;
 import dev.earshot.log.slot.SlotProtocol;
-import dev.earshot.log.store.Advice;
 import dev.earshot.log.store.DiskStore;
-import dev.earshot.log.store.Entry;
 import dev.earshot.log.store.SimulatedVolume;
+import dev.earshot.log.store.StoreRepairAdvice;
+import dev.earshot.log.store.WalEntry;
 import dev.earshot.runtime.identity.Identity;
 import java.io.IOException;
 import java.util.List;
@@ -37,12 +37,13 @@ class RollbackGuardTest {
         }
 
         void vote() {
-            store.append("a", new Entry.Voted(1, 1, new byte[0], List.of()));
+            store.append("a", new WalEntry.Voted(1, 1, new byte[0], List.of()));
             store.sync();
         }
 
         boolean isHeardBy(Member other) {
-            return other.guard.admits(name, new Frame(store.disk(), 1, true, List.of(), 2, 1, guard.stamp(other.name)));
+            return other.guard.admits(
+                    name, new LogFrame(store.disk(), 1, true, List.of(), 2, 1, guard.stamp(other.name)));
         }
 
         boolean greets(Member other) {
@@ -67,7 +68,7 @@ class RollbackGuardTest {
         old.vote();
         String refusal =
                 "the log store (simulated) was rolled back: p0 has seen writes of this member that it lacks, so it could vote twice; start the member with its latest folder; if there is none, "
-                        + Advice.REPLACE;
+                        + StoreRepairAdvice.REPLACE;
 
         assertThat(old.isHeardBy(witness)).isFalse();
         assertThatThrownBy(() -> witness.isHeardBy(old)).hasMessage(refusal);

@@ -1,6 +1,6 @@
 package dev.earshot.log.replay;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventFile implements SlotObserver, Closeable {
     private final OutputStream out;
-    private final ReferenceCodecs<Batch> codecs;
+    private final ReferenceCodecs<LogBatch> codecs;
 
     /** Writes to a new file. */
     public EventFile(Path file, SlotProtocol protocol) throws IOException {
@@ -48,13 +48,13 @@ public final class EventFile implements SlotObserver, Closeable {
 
     @Override
     public void closed(String log, long slot, int process, int round, PidSet heard, @Nullable Object[] state) {
-        List<Batch> values = new ArrayList<>();
+        List<LogBatch> values = new ArrayList<>();
         String fields = HexFormat.of().formatHex(codecs.writeState(state, values));
         write(values, "closed", log, slot, process, round, heard.bits(), fields);
     }
 
     @Override
-    public void committed(String log, long slot, Batch value, boolean own) {
+    public void committed(String log, long slot, LogBatch value, boolean own) {
         write(List.of(value), "committed", log, slot, own);
     }
 
@@ -76,11 +76,11 @@ public final class EventFile implements SlotObserver, Closeable {
 
     /** Tells the observer the events of a file, but for a last line that a kill has cut short. */
     public static void read(Path file, SlotProtocol protocol, SlotObserver to) throws IOException {
-        ReferenceCodecs<Batch> codecs = protocol.codecs();
+        ReferenceCodecs<LogBatch> codecs = protocol.codecs();
         String text = Files.readString(file);
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
             List<String> words = List.of(line.split(" ", -1));
-            List<Batch> values = words.stream()
+            List<LogBatch> values = words.stream()
                     .filter(word -> word.contains("@"))
                     .map(EventFile::batch)
                     .toList();
@@ -114,8 +114,8 @@ public final class EventFile implements SlotObserver, Closeable {
         }
     }
 
-    private static Batch batch(String name) {
+    private static LogBatch batch(String name) {
         String[] parts = name.split("[@#]", -1);
-        return new Batch(Long.parseLong(parts[1]), Long.parseUnsignedLong(parts[2], 16), parts[0], List.of());
+        return new LogBatch(Long.parseLong(parts[1]), Long.parseUnsignedLong(parts[2], 16), parts[0], List.of());
     }
 }

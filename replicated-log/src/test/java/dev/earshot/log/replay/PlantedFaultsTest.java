@@ -17,25 +17,28 @@ class PlantedFaultsTest {
     enum Fault {
         /** It bypasses the slot's own assertion, which would stop the log first. */
         MESSAGE_COUNTED_IN_ANOTHER_ROUND(
-                "SLOT_PAXOS", "slot/Slot", "if (decision == null && catchUp(said.round()))", """
+                "SLOT_PAXOS", "slot/SlotInstance", "if (decision == null && catchUp(said.round()))", """
                 if (decision == null && !catchUp(said.round()) && (process.round() - said.round()) % protocol.rounds() == 0) {
                     inbox.put(from, said.payload());
                     run(false);
                 } else if (decision == null && catchUp(said.round()))"""),
         VOTE_SENT_BEFORE_ITS_SYNC(
                 "SLOT_PAXOS",
-                "slot/Slot",
+                "slot/SlotInstance",
                 "proposesBeforeSync && protocol.isFirstProposal(round) ?",
                 "(proposesBeforeSync && round == 1) || round % 4 == 2 ?"),
         DECISION_ANNOUNCED_BEFORE_THE_OWN_VOTE_IS_SYNCED(
                 "SLOT_PAXOS",
-                "slot/Slot",
+                "slot/SlotInstance",
                 "proposesBeforeSync && protocol.isFirstProposal(round) ?",
                 "(proposesBeforeSync && round == 1) || round % 4 == 3 ?"),
-        RESTARTED_LEADER_PROPOSES_AGAIN("SLOT_PAXOS", "replica/Window", "&& number > forgottenThrough", ""),
-        VOTE_FORGOTTEN_IN_A_RESTART("LAST_VOTING", "replica/Window", "recovered.put(voted.slot(), voted);", ""),
+        RESTARTED_LEADER_PROPOSES_AGAIN("SLOT_PAXOS", "replica/SlotWindow", "&& number > forgottenThrough", ""),
+        VOTE_FORGOTTEN_IN_A_RESTART("LAST_VOTING", "replica/SlotWindow", "recovered.put(voted.slot(), voted);", ""),
         ANOTHER_PROTOCOL_SENDS_BEFORE_ITS_SYNC(
-                "ONE_THIRD_RULE", "slot/Slot", "proposesBeforeSync && protocol.isFirstProposal(round) ?", "true ?");
+                "ONE_THIRD_RULE",
+                "slot/SlotInstance",
+                "proposesBeforeSync && protocol.isFirstProposal(round) ?",
+                "true ?");
 
         final String algorithm;
         final String file;

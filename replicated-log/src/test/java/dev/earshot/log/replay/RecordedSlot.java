@@ -1,6 +1,6 @@
 package dev.earshot.log.replay;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class RecordedSlot {
     final String log;
     final long number;
-    final SortedMap<Integer, Steps> processes = new TreeMap<>();
+    final SortedMap<Integer, DurableSteps> processes = new TreeMap<>();
 
     /** The values that members have applied, each with the first that did. */
-    final Map<Batch, String> applied = new LinkedHashMap<>();
+    final Map<LogBatch, String> applied = new LinkedHashMap<>();
 
     int n;
 
@@ -33,10 +33,10 @@ final class RecordedSlot {
         }
         n = size;
         if (!processes.containsKey(process) && of(member) == null) {
-            processes.put(process, new Steps(member, process, input));
+            processes.put(process, new DurableSteps(member, process, input));
             return;
         }
-        Steps steps = begun(member, process);
+        DurableSteps steps = begun(member, process);
         if (steps != null && steps.durable >= 0) {
             contradict(steps + " starts again, but had round " + steps.durable + " on disk");
         } else if (steps != null) {
@@ -45,7 +45,7 @@ final class RecordedSlot {
     }
 
     void resumed(String member, int process, int round) {
-        Steps steps = begun(member, process);
+        DurableSteps steps = begun(member, process);
         if (steps != null && round > steps.lasting.size()) {
             contradict(steps + " resumes in round " + round + ", which it never reached");
         } else if (steps != null && round < steps.durable) {
@@ -55,8 +55,8 @@ final class RecordedSlot {
         }
     }
 
-    void closed(String member, int process, int round, Steps.Step step) {
-        Steps steps = begun(member, process);
+    void closed(String member, int process, int round, DurableSteps.Step step) {
+        DurableSteps steps = begun(member, process);
         if (steps != null && round != steps.lasting.size()) {
             contradict(steps + " closes round " + round + ", but is in round " + steps.lasting.size());
         } else if (steps != null) {
@@ -64,9 +64,9 @@ final class RecordedSlot {
         }
     }
 
-    void committed(String member, Batch value, boolean own) {
+    void committed(String member, LogBatch value, boolean own) {
         applied.putIfAbsent(value, member);
-        Steps steps = of(member);
+        DurableSteps steps = of(member);
         if (own && steps == null) {
             contradict("member " + member + " applies a decision of its own, but has no process");
         } else if (own) {
@@ -74,8 +74,8 @@ final class RecordedSlot {
         }
     }
 
-    private @Nullable Steps begun(String member, int process) {
-        Steps steps = of(member);
+    private @Nullable DurableSteps begun(String member, int process) {
+        DurableSteps steps = of(member);
         if (steps == null || steps.process != process) {
             contradict("member " + member + " acts as process " + process + ", but these have started: "
                     + processes.values());
@@ -84,8 +84,8 @@ final class RecordedSlot {
         return steps;
     }
 
-    private @Nullable Steps of(String member) {
-        for (Steps steps : processes.values()) {
+    private @Nullable DurableSteps of(String member) {
+        for (DurableSteps steps : processes.values()) {
             if (steps.member.equals(member)) {
                 return steps;
             }

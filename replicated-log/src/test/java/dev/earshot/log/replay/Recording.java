@@ -1,6 +1,6 @@
 package dev.earshot.log.replay;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
@@ -49,11 +49,12 @@ public final class Recording {
 
             @Override
             public void closed(String log, long slot, int process, int round, PidSet heard, @Nullable Object[] state) {
-                slot(log, slot).closed(member, process, round, new Steps.Step(heard, Arrays.asList(state.clone())));
+                slot(log, slot)
+                        .closed(member, process, round, new DurableSteps.Step(heard, Arrays.asList(state.clone())));
             }
 
             @Override
-            public void committed(String log, long slot, Batch value, boolean own) {
+            public void committed(String log, long slot, LogBatch value, boolean own) {
                 slot(log, slot).committed(member, value, own);
             }
         };
@@ -64,8 +65,8 @@ public final class Recording {
         if (input instanceof SlotPaxos.Input<?> both) {
             return new SlotPaxos.Input<>(withoutContent(both.first()), withoutContent(both.later()));
         }
-        Batch batch = (Batch) input;
-        return new Batch(batch.time(), batch.nonce(), batch.proposer(), List.of());
+        LogBatch batch = (LogBatch) input;
+        return new LogBatch(batch.time(), batch.nonce(), batch.proposer(), List.of());
     }
 
     private RecordedSlot slot(String log, long slot) {

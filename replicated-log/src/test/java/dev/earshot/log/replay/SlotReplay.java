@@ -1,8 +1,8 @@
 package dev.earshot.log.replay;
 
 import dev.earshot.log.protocol.SlotPaxos;
+import dev.earshot.log.replay.DurableSteps.Step;
 import dev.earshot.log.replay.Recording.Count;
-import dev.earshot.log.replay.Steps.Step;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -84,7 +84,7 @@ final class SlotReplay<P extends RoundProcess<?, ?>> {
     }
 
     /** A process that never began gets the input of another, which adds no value that could be decided. */
-    private Course course(@Nullable Steps steps) {
+    private Course course(@Nullable DurableSteps steps) {
         if (steps == null) {
             return new Course(slot.processes.get(slot.processes.lastKey()).input);
         }
@@ -103,8 +103,8 @@ final class SlotReplay<P extends RoundProcess<?, ?>> {
      * since skipped the first phase, the run has the undone input and the undone first step, and the leader does not hear
      * its own proposal. All its states from there on must be the recorded ones.
      */
-    private void restoreProposal(Steps steps, Course course) {
-        Steps.Proposal lost = steps.lostProposal;
+    private void restoreProposal(DurableSteps steps, Course course) {
+        DurableSteps.Proposal lost = steps.lostProposal;
         boolean skips = steps.lasting.stream()
                 .limit(protocol.rounds().size())
                 .allMatch(step -> step.heard().isEmpty());
@@ -123,7 +123,7 @@ final class SlotReplay<P extends RoundProcess<?, ?>> {
      * the state may differ in the decision and in {@code sure}, which announces it. Later states may lack the decision,
      * and nothing else.
      */
-    private void restoreDecisions(Steps steps, Course course) {
+    private void restoreDecisions(DurableSteps steps, Course course) {
         for (int round = 0; round <= steps.lasting.size(); round++) {
             for (Step undone : steps.undoneAlone.getOrDefault(round, List.of())) {
                 if (!undone.state().get(fields.indexOf(DECISION)).equals(Optional.empty())) {
@@ -168,7 +168,7 @@ final class SlotReplay<P extends RoundProcess<?, ?>> {
             watch(claims, run);
         }
         count(Count.LATER_PHASES, rounds > protocol.rounds().size() ? 1 : 0);
-        for (Steps steps : slot.processes.values()) {
+        for (DurableSteps steps : slot.processes.values()) {
             Optional<?> output = run.output(Pid.of(steps.process));
             for (Object value : steps.applied) {
                 if (!output.equals(Optional.of(value))) {

@@ -3,7 +3,7 @@ package dev.earshot.log.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.log.replay.Recording.Count;
 import dev.earshot.log.slot.SlotObserver;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 
 /** Slots of three processes that are written step by step, at the edges of what the replay accepts. */
 class SlotReplayTest {
-    private static final Protocol<SlotPaxos<Batch>> PAXOS = Protocol.of(SlotPaxos<Batch>::new);
+    private static final Protocol<SlotPaxos<LogBatch>> PAXOS = Protocol.of(SlotPaxos<LogBatch>::new);
     private static final SlotProtocol STANDARD = SlotProtocol.standard();
-    private static final Batch A = new Batch(1, 1, "a", List.of());
-    private static final Batch B = new Batch(2, 2, "b", List.of());
-    private static final Batch IDLE = Batch.takeover("idle");
+    private static final LogBatch A = new LogBatch(1, 1, "a", List.of());
+    private static final LogBatch B = new LogBatch(2, 2, "b", List.of());
+    private static final LogBatch IDLE = LogBatch.takeover("idle");
 
     private final Recording recording = new Recording();
 
@@ -35,7 +35,7 @@ class SlotReplayTest {
     private final class Life {
         final int self;
         final SlotObserver observer;
-        final ProcessHost<SlotPaxos<Batch>> host;
+        final ProcessHost<SlotPaxos<LogBatch>> host;
         final List<@Nullable Object[]> states = new ArrayList<>();
 
         Life(int self) {
@@ -44,7 +44,7 @@ class SlotReplayTest {
             host = host(self);
         }
 
-        Life start(Batch first) {
+        Life start(LogBatch first) {
             Object input = new SlotPaxos.Input<>(first, IDLE);
             host.init(input);
             states.add(STANDARD.state(host));
@@ -60,7 +60,7 @@ class SlotReplayTest {
             return next;
         }
 
-        void moveTo(int round, ProcessHost<SlotPaxos<Batch>> copy) {
+        void moveTo(int round, ProcessHost<SlotPaxos<LogBatch>> copy) {
             PAXOS.fields().restore(copy.process(), states.get(round));
             copy.moveTo(round);
         }
@@ -72,7 +72,7 @@ class SlotReplayTest {
         Life hearsOfRound(int sentIn, Life... senders) {
             Mailbox.Incoming<Object> inbox = new Mailbox.Incoming<>(3);
             for (Life sender : senders) {
-                ProcessHost<SlotPaxos<Batch>> then = host(sender.self);
+                ProcessHost<SlotPaxos<LogBatch>> then = host(sender.self);
                 sender.moveTo(sentIn, then);
                 Outbox.Outgoing<Object> outbox = new Outbox.Outgoing<>(3);
                 then.send(outbox);
@@ -92,16 +92,16 @@ class SlotReplayTest {
             return this;
         }
 
-        void applies(Batch value, boolean own) {
+        void applies(LogBatch value, boolean own) {
             observer.committed("log", 1, value, own);
         }
     }
 
-    private static ProcessHost<SlotPaxos<Batch>> host(int self) {
+    private static ProcessHost<SlotPaxos<LogBatch>> host(int self) {
         return PAXOS.host(3, Pid.of(self), ProcessHost.Coordinators.rotating(3), ProcessHost.Coins.none());
     }
 
-    private Life proposes(Batch value) {
+    private Life proposes(LogBatch value) {
         Life leader = new Life(0).start(value).hears();
         return leader.hears(leader);
     }

@@ -2,12 +2,12 @@ package dev.earshot.log.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.log.data.Answers;
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Config;
-import dev.earshot.log.data.Part;
-import dev.earshot.log.data.Seat;
+import dev.earshot.log.data.BatchItem;
+import dev.earshot.log.data.ChunkAnswers;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.MembershipConfig;
+import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.slot.SlotProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,15 +24,20 @@ class FrozenSnapshotTest {
                     + "6000ffffffffffffffff000000010000000000000005000000000000000100000000000000010000"
                     + "000100000000000000010000000000000001fffffffe0000000000000801000000012affffffff";
 
-    private static final Chunk CHUNK = Chunk.of(5, 0, 1, 0, Chunk.Kind.COMMAND, new byte[][] {{42}, new byte[2000]});
+    private static final RequestChunk CHUNK =
+            RequestChunk.of(5, 0, 1, 0, RequestChunk.Kind.COMMAND, new byte[][] {{42}, new byte[2000]});
 
-    private final State state = new State(SlotProtocol.standard(), new HostTest.Stateless(), 1000);
+    private final ReplicatedState state =
+            new ReplicatedState(SlotProtocol.standard(), new ReplicaHostTest.Stateless(), 1000);
 
     @Test
     void version_2_is_written_as_it_was_frozen() throws IOException {
-        state.found(7, new Config(List.of(new Seat("p0", "p0:1", 3, Seat.Role.VOTER)), "p0", 0));
+        state.found(
+                7,
+                new MembershipConfig(
+                        List.of(new ConfiguredMember("p0", "p0:1", 3, ConfiguredMember.Role.VOTER)), "p0", 0));
 
-        state.apply(new Batch(9, 2, "p0", List.of(new Part.Upgraded(), CHUNK)), (chunk, answers) -> {});
+        state.apply(new LogBatch(9, 2, "p0", List.of(new BatchItem.Upgraded(), CHUNK)), (chunk, answers) -> {});
 
         assertThat(snapshot()).isEqualTo(FROZEN);
     }
@@ -43,7 +48,7 @@ class FrozenSnapshotTest {
 
         byte[][] answers = state.sessions.answersTo(CHUNK).answers();
         assertThat(answers[0]).containsExactly(42);
-        assertThat(answers[1]).isSameAs(Answers.OMITTED);
+        assertThat(answers[1]).isSameAs(ChunkAnswers.OMITTED);
         assertThat(state.level).isEqualTo(2);
         assertThat(snapshot()).isEqualTo(FROZEN);
     }

@@ -1,6 +1,6 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.protocols.consensus.OneThirdRule;
@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The protocols that decide the slots of a run. */
 public enum Algorithm {
     SLOT_PAXOS(SlotProtocol::standard),
-    LAST_VOTING(() -> SlotProtocol.of(Protocol.of(LastVoting<Batch>::new))),
-    ONE_THIRD_RULE(() -> SlotProtocol.of(Protocol.of(OneThirdRule<Batch>::new))),
-    PAXOS(() -> SlotProtocol.of(Protocol.of(Paxos<Batch>::new)));
+    LAST_VOTING(() -> SlotProtocol.of(Protocol.of(LastVoting<LogBatch>::new))),
+    ONE_THIRD_RULE(() -> SlotProtocol.of(Protocol.of(OneThirdRule<LogBatch>::new))),
+    PAXOS(() -> SlotProtocol.of(Protocol.of(Paxos<LogBatch>::new)));
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final Supplier<SlotProtocol> maker;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call on its way into a log. Its bytes are its number in the {@link Ledger}, and padding.
+ * A call on its way into a log. Its bytes are its number in the {@link LogOracle}, and padding.
  *
  * @param after the command that the same session had sent before and was still waiting for, or -1
  */

@@ -14,16 +14,16 @@ class InvariantsTest {
     @Tag("heavy")
     @ParameterizedTest
     @CsvSource(delimiter = ':', textBlock = """
-            replica/Window: self == 0 && number: number: a follower proposes
-            replica/Window: process.receive(sender, message): process.join(host.takeover): begins twice
-            replica/Window: process.receive(sender,: process.receive(-1,: from no other voter
-            replica/Window: Place(replica.log, open.number,: Place(replica.log, open.number + 1,: of another slot
-            replica/Window: canRun(number) && (: number <= state.slot + KEPT && (: outside the window
-            replica/Window: recovered.remove(open.number): null: a vote is forgotten
-            slot/Slot: if (round < process.round()): if (round < 0): outside its round
-            slot/Slot: decision != null || !process.enough: decision == null && !process.enough: after its decision
+            replica/SlotWindow: self == 0 && number: number: a follower proposes
+            replica/SlotWindow: process.receive(sender, message): process.join(host.takeover): begins twice
+            replica/SlotWindow: process.receive(sender,: process.receive(-1,: from no other voter
+            replica/SlotWindow: Place(replica.log, open.number,: Place(replica.log, open.number + 1,: of another slot
+            replica/SlotWindow: canRun(number) && (: number <= state.slot + KEPT && (: outside the window
+            replica/SlotWindow: recovered.remove(open.number): null: a vote is forgotten
+            slot/SlotInstance: if (round < process.round()): if (round < 0): outside its round
+            slot/SlotInstance: decision != null || !process.enough: decision == null && !process.enough: after its decision
             replica/Replica: tail.add(value);: ;: the kept slots
-            replica/Snapshots: Math.max(slot, of): of + 1: trimmed, and not applied
+            replica/Snapshotter: Math.max(slot, of): of + 1: trimmed, and not applied
             """)
     void an_assertion_stops_the_log(String file, String text, String bug, String complaint, @TempDir Path folder)
             throws Exception {

@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Call;
-import dev.earshot.log.ports.Application;
+import dev.earshot.log.ports.StateMachinePort;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine of a run. It reports each of its states to the {@link Ledger}. */
-final class KeyValues implements Application {
+/** The state machine of a run. It reports each of its states to the {@link LogOracle}. */
+final class KeyValues implements StateMachinePort {
     private final World world;
-    private final Ledger ledger;
+    private final LogOracle ledger;
     private final Member member;
     private final TreeMap<String, String> values = new TreeMap<>();
     private int applied;
@@ -23,7 +23,7 @@ final class KeyValues implements Application {
     /** Of the commands with a negative number, which change nothing and ask for an answer of that length. */
     long idleBytes;
 
-    KeyValues(World world, Ledger ledger, Member member) {
+    KeyValues(World world, LogOracle ledger, Member member) {
         this.world = world;
         this.ledger = ledger;
         this.member = member;
@@ -63,7 +63,7 @@ final class KeyValues implements Application {
 
     @Override
     public byte[] prolong(byte[] command, long by) {
-        return Locks.prolonged(command, by);
+        return LockExpiryCheck.prolonged(command, by);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.message.Frame;
-import dev.earshot.log.message.Message;
-import dev.earshot.log.message.Packet;
-import dev.earshot.log.transit.Transit;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.message.LogFrame;
+import dev.earshot.log.message.LogMessage;
+import dev.earshot.log.message.LogPacket;
+import dev.earshot.log.transit.InFlightMessages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -32,7 +32,7 @@ final class Links {
 
     private long lastPacket;
     private String lastSender = "";
-    private List<Packet> lastPackets = List.of();
+    private List<LogPacket> lastPackets = List.of();
 
     Links(World world) {
         this.world = world;
@@ -73,10 +73,10 @@ final class Links {
     }
 
     String lastWords() {
-        return lastSender + ": " + Wording.of(lastPackets);
+        return lastSender + ": " + PacketFormatter.of(lastPackets);
     }
 
-    void send(Machine from, Machine to, Frame frame) {
+    void send(Machine from, Machine to, LogFrame frame) {
         if (!frame.packets().isEmpty()) {
             inspect(from, to, frame);
         }
@@ -96,7 +96,7 @@ final class Links {
         }
     }
 
-    private void carry(Machine from, Machine to, Frame frame) {
+    private void carry(Machine from, Machine to, LogFrame frame) {
         long now = world.time.now();
         long delay = world.about(world.scenario.latency()) + delays[from.number][to.number];
         if (strikes(Fault.LONG_DELAY) && world.oneIn(4)) {
@@ -126,38 +126,38 @@ final class Links {
         world.time.after(delay, () -> to.receive(from, frame));
     }
 
-    private static long bytes(Message message) {
-        if (message instanceof Message.Said said) {
-            return said.payload() instanceof Batch batch ? batch.weight() : 0;
-        } else if (message instanceof Message.Decided decided) {
+    private static long bytes(LogMessage message) {
+        if (message instanceof LogMessage.RoundMessage said) {
+            return said.payload() instanceof LogBatch batch ? batch.weight() : 0;
+        } else if (message instanceof LogMessage.Decided decided) {
             return decided.value().weight();
-        } else if (message instanceof Message.Piece piece) {
+        } else if (message instanceof LogMessage.Piece piece) {
             return piece.bytes().length;
         }
-        return message instanceof Message.Submit submit ? submit.chunk().weight() : 0;
+        return message instanceof LogMessage.Submit submit ? submit.chunk().weight() : 0;
     }
 
     private boolean strikes(Fault fault) {
         return noise.contains(fault) && world.oneIn(odds);
     }
 
-    private void inspect(Machine from, Machine to, Frame frame) {
-        world.trace(from.name, () -> "-> " + to + " " + Wording.of(frame.packets()));
-        for (Packet packet : frame.packets()) {
-            if (Transit.isEcho(packet)) {
+    private void inspect(Machine from, Machine to, LogFrame frame) {
+        world.trace(from.name, () -> "-> " + to + " " + PacketFormatter.of(frame.packets()));
+        for (LogPacket packet : frame.packets()) {
+            if (InFlightMessages.isEcho(packet)) {
                 continue;
             }
-            Ledger ledger = world.ledger(packet.log());
+            LogOracle ledger = world.ledger(packet.log());
             ledger.founded(from.name, packet.lineage());
             if (!ledger.outsiders.contains(from) && !ledger.outsiders.contains(to)) {
                 lastPacket = world.time.now();
                 lastSender = from.name;
                 lastPackets = frame.packets();
             }
-            for (Message message : packet.messages()) {
-                if (message instanceof Message.Piece piece && piece.offset() > 0) {
+            for (LogMessage message : packet.messages()) {
+                if (message instanceof LogMessage.Piece piece && piece.offset() > 0) {
                     world.count(Event.SNAPSHOT_IN_PIECES);
-                } else if (message instanceof Message.Said said && said.round() >= 4) {
+                } else if (message instanceof LogMessage.RoundMessage said && said.round() >= 4) {
                     world.count(Event.LATER_PHASE);
                 }
             }

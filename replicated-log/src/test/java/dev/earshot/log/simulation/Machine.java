@@ -1,10 +1,10 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.LogFrame;
 import dev.earshot.log.store.DiskStore;
+import dev.earshot.log.store.LogStore;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
-import dev.earshot.log.store.Store;
 import dev.earshot.runtime.identity.Identity;
 import java.util.List;
 import java.util.Set;
@@ -56,7 +56,7 @@ final class Machine {
         return member == null || member.isOpening() ? null : member;
     }
 
-    void receive(Machine from, Frame frame) {
+    void receive(Machine from, LogFrame frame) {
         if (member != null) {
             member.receive(from.name, frame);
         }
@@ -107,8 +107,8 @@ final class Machine {
         group = List.copyOf(names);
     }
 
-    Store openStore(Member by) {
-        Store store = world.scenario.durable()
+    LogStore openStore(Member by) {
+        LogStore store = world.scenario.durable()
                 ? DiskStore.open(
                         volume,
                         name,
@@ -116,7 +116,7 @@ final class Machine {
                         world.random::nextLong,
                         by::syncLater,
                         by::wake,
-                        Scarcity.isOfMemory(world.scenario) ? 8 * SEGMENT_BYTES : SEGMENT_BYTES)
+                        ResourceLimitFaults.isOfMemory(world.scenario) ? 8 * SEGMENT_BYTES : SEGMENT_BYTES)
                 : new MemoryStore(world.random.nextLong() | 1);
         disk = store.disk();
         return syncTime == 0 ? store : SlowDisk.around(store, world, by);

@@ -1,12 +1,12 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.message.Frame;
-import dev.earshot.log.ports.Ports;
-import dev.earshot.log.replica.Host;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.message.LogFrame;
+import dev.earshot.log.ports.HostPorts;
 import dev.earshot.log.replica.Replica;
+import dev.earshot.log.replica.ReplicaHost;
 import dev.earshot.log.slot.SlotObserver;
-import dev.earshot.log.store.Store;
+import dev.earshot.log.store.LogStore;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.PidSet;
 import java.io.UncheckedIOException;
@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a {@link Host} on a {@link Machine}: its thread, its ports, and what it tells of its slots. */
-final class Member implements Ports, SlotObserver {
+/** One life of a {@link ReplicaHost} on a {@link Machine}: its thread, its ports, and what it tells of its slots. */
+final class Member implements HostPorts, SlotObserver {
     private static final long MOST_STEPS_A_TIMEOUT = 20_000;
     private static final long BURST = 20_000;
 
@@ -35,8 +35,8 @@ final class Member implements Ports, SlotObserver {
     private final Set<String> located = new HashSet<>();
     private final List<Runnable> diskWork = new ArrayList<>();
     private final List<Runnable> whilePaused = new ArrayList<>();
-    private @Nullable Store store;
-    private Host host;
+    private @Nullable LogStore store;
+    private ReplicaHost host;
     private boolean opening;
     private boolean alive = true;
     private long pausedUntil;
@@ -62,7 +62,7 @@ final class Member implements Ports, SlotObserver {
         run(() -> {
             opening = true;
             store = machine.openStore(this);
-            host = new Host(name(), founders, scenario.settings(), world.protocol(name()), store, this, this);
+            host = new ReplicaHost(name(), founders, scenario.settings(), world.protocol(name()), store, this, this);
         });
         if (scenario.has(Fault.LATE_OPEN) && world.oneIn(3)) {
             world.count(Event.LOG_OPENED_LATE);
@@ -79,7 +79,7 @@ final class Member implements Ports, SlotObserver {
         });
     }
 
-    void close(Ledger ledger) {
+    void close(LogOracle ledger) {
         run(() -> {
             world.trace(name(), () -> "closes " + ledger);
             world.count(Event.LOG_CLOSED);
@@ -88,7 +88,7 @@ final class Member implements Ports, SlotObserver {
         });
     }
 
-    private void open(Ledger ledger) {
+    private void open(LogOracle ledger) {
         states.put(ledger.log, new KeyValues(world, ledger, this));
         replicas.put(ledger.log, host.open(ledger.log, state(ledger)));
     }
@@ -105,11 +105,11 @@ final class Member implements Ports, SlotObserver {
         return alive;
     }
 
-    Replica replica(Ledger ledger) {
+    Replica replica(LogOracle ledger) {
         return replicas.get(ledger.log);
     }
 
-    KeyValues state(Ledger ledger) {
+    KeyValues state(LogOracle ledger) {
         return states.get(ledger.log);
     }
 
@@ -117,13 +117,13 @@ final class Member implements Ports, SlotObserver {
         run(() -> host.arriving(from));
     }
 
-    void receive(String from, Frame frame) {
+    void receive(String from, LogFrame frame) {
         if (world.time.now() >= suspendedAt) {
             return;
         }
         run(() -> {
             if (!frame.packets().isEmpty()) {
-                world.trace(name(), () -> "<- " + from + " " + Wording.of(frame.packets()));
+                world.trace(name(), () -> "<- " + from + " " + PacketFormatter.of(frame.packets()));
             }
             located.add(from);
             host.receive(from, frame);
@@ -341,7 +341,7 @@ final class Member implements Ports, SlotObserver {
     }
 
     @Override
-    public void send(String to, Frame frame) {
+    public void send(String to, LogFrame frame) {
         if (sendsToLive != 0 && located.contains(to)) {
             world.links.send(machine, world.machine(to), frame);
             sendsToLive -= sendsToLive > 0 && !frame.packets().isEmpty() ? 1 : 0;
@@ -390,9 +390,9 @@ final class Member implements Ports, SlotObserver {
     }
 
     @Override
-    public void committed(String log, long slot, Batch value, boolean own) {
+    public void committed(String log, long slot, LogBatch value, boolean own) {
         world.count(own ? Event.SLOT_DECIDED : Event.SLOT_LEARNED);
-        world.trace(name(), () -> log + (own ? " decides " : " learns ") + slot + ": " + Wording.of(value));
+        world.trace(name(), () -> log + (own ? " decides " : " learns ") + slot + ": " + PacketFormatter.of(value));
         world.ledger(log).committed(this, slot, value);
         if (observer != null) {
             observer.committed(log, slot, value, own);

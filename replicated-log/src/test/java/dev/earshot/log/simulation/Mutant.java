@@ -1,6 +1,6 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.replica.Host;
+import dev.earshot.log.replica.ReplicaHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -42,7 +42,8 @@ public final class Mutant extends URLClassLoader {
      */
     public Mutant(String file, String text, String replacement, Path folder) throws IOException {
         super(
-                new URL[] {compile(file, source(file, text, replacement), folder), home(Host.class), home(Mutant.class)
+                new URL[] {
+                    compile(file, source(file, text, replacement), folder), home(ReplicaHost.class), home(Mutant.class)
                 },
                 Mutant.class.getClassLoader());
     }

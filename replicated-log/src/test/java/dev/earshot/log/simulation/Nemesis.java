@@ -1,8 +1,8 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Change;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.replica.Replica;
 import java.util.EnumSet;
 import java.util.List;
@@ -200,7 +200,8 @@ final class Nemesis {
             case STALLED_DISK -> target.stallDisk(duration);
             case BIT_FLIP, LOST_DISK -> loseDisk(fault, target, duration);
             case MEMBERSHIP -> changeMembers(world.oneIn(3) ? target : world.anyOf(world.machines));
-            case HANDOVER -> world.anyOf(world.operators).change(Change.Kind.LEAD, world.anyOf(world.machines));
+            case HANDOVER ->
+                world.anyOf(world.operators).change(MembershipChange.Kind.LEAD, world.anyOf(world.machines));
             case SESSION_FLOOD -> flood(member);
             default -> throw new IllegalArgumentException(fault + " does not strike");
         }
@@ -254,7 +255,7 @@ final class Nemesis {
                 .filter(other -> !other.equals(witness))
                 .forEach(other -> world.links.cut(witness, other));
         machine.stallDisk(crashed);
-        Ledger ledger = world.anyOf(world.ledgers);
+        LogOracle ledger = world.anyOf(world.ledgers);
         workload.write(member, ledger, ok -> {});
         beforeHealing(answered, () -> {
             silence.run();
@@ -319,10 +320,17 @@ final class Nemesis {
             machine.retire();
             return;
         }
-        Change.Kind kind = world.anyOf(
+        MembershipChange.Kind kind = world.anyOf(
                 needed
-                        ? List.of(Change.Kind.REMOVE, Change.Kind.REMOVE, Change.Kind.LEARNER, Change.Kind.VOTER)
-                        : List.of(Change.Kind.VOTER, Change.Kind.VOTER, Change.Kind.LEARNER));
+                        ? List.of(
+                                MembershipChange.Kind.REMOVE,
+                                MembershipChange.Kind.REMOVE,
+                                MembershipChange.Kind.LEARNER,
+                                MembershipChange.Kind.VOTER)
+                        : List.of(
+                                MembershipChange.Kind.VOTER,
+                                MembershipChange.Kind.VOTER,
+                                MembershipChange.Kind.LEARNER));
         if (!machine.inService) {
             machine.inService = true;
             world.time.after(world.oneIn(4) ? world.about(Scenario.TIMEOUT) : 0, machine::start);
@@ -335,9 +343,11 @@ final class Nemesis {
             member.run(() -> {
                 Replica replica = member.replica(world.anyOf(world.ledgers));
                 long commit = Math.max(0, replica.position().slot());
-                for (int i = 0; i < Limits.SESSIONS; i++) {
+                for (int i = 0; i < LogLimits.SESSIONS; i++) {
                     long session = world.random.nextLong();
-                    replica.relay(Chunk.of(session, commit, 1, 0, Chunk.Kind.BARRIER, new byte[1][0]), answers -> {});
+                    replica.relay(
+                            RequestChunk.of(session, commit, 1, 0, RequestChunk.Kind.BARRIER, new byte[1][0]),
+                            answers -> {});
                 }
             });
         }

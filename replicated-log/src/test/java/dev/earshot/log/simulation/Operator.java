@@ -1,12 +1,12 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Change;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.data.Seat;
-import dev.earshot.log.ports.Position;
-import dev.earshot.log.session.Failure;
-import dev.earshot.log.session.Request;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.data.RequestChunk;
+import dev.earshot.log.ports.ReplicaStatus;
+import dev.earshot.log.session.RequestFailure;
+import dev.earshot.log.session.SessionRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
 final class Operator {
     private static final int MOST_OPEN_CHANGES = 3;
 
-    final Ledger ledger;
+    final LogOracle ledger;
     private final World world;
     private final List<Order> open = new ArrayList<>();
-    private List<Seat> settled = List.of();
-    private Position view = new Position(null, -1, 0, 0, 0, 0, List.of(), null);
+    private List<ConfiguredMember> settled = List.of();
+    private ReplicaStatus view = new ReplicaStatus(null, -1, 0, 0, 0, 0, List.of(), null);
 
-    Operator(World world, Ledger ledger) {
+    Operator(World world, LogOracle ledger) {
         this.world = world;
         this.ledger = ledger;
     }
 
     /** The most advanced position that it has seen at any member. */
-    Position view() {
+    ReplicaStatus view() {
         for (Machine machine : world.machines) {
             Member member = machine.member();
             if (member != null) {
-                Position position = member.replica(ledger).position();
+                ReplicaStatus position = member.replica(ledger).position();
                 if (position.slot() >= view.slot() && !position.members().isEmpty()) {
                     view = position;
                 }
@@ -49,16 +49,16 @@ final class Operator {
 
     /** Relies on the latest seats alone once they are in effect, and durably so at all who hold one. */
     void settle() {
-        Position seen = view();
-        List<Seat> seats = seatsOf(seen);
-        if ((seats.equals(settled) && open.isEmpty()) || seen.slot() < ledger.lastChange() + Limits.WINDOW - 1) {
+        ReplicaStatus seen = view();
+        List<ConfiguredMember> seats = seatsOf(seen);
+        if ((seats.equals(settled) && open.isEmpty()) || seen.slot() < ledger.lastChange() + LogLimits.WINDOW - 1) {
             return;
         }
         List<Member> holders = new ArrayList<>();
-        for (Seat seat : seats) {
+        for (ConfiguredMember seat : seats) {
             Machine machine = world.machine(seat.name());
             Member member = machine.member();
-            if (seat.role() == Seat.Role.VOTER && seat.disk() == machine.disk()) {
+            if (seat.role() == ConfiguredMember.Role.VOTER && seat.disk() == machine.disk()) {
                 if (member == null || member.replica(ledger).position().slot() < seen.slot()) {
                     return;
                 }
@@ -80,11 +80,11 @@ final class Operator {
         });
     }
 
-    private static List<Seat> seatsOf(Position position) {
-        return position.members().stream().map(Position.Member::seat).toList();
+    private static List<ConfiguredMember> seatsOf(ReplicaStatus position) {
+        return position.members().stream().map(ReplicaStatus.Member::seat).toList();
     }
 
-    List<Seat> seats() {
+    List<ConfiguredMember> seats() {
         return seatsOf(view());
     }
 
@@ -105,28 +105,29 @@ final class Operator {
         return ledger.hasCommitted() && keepsQuorum(machine, null);
     }
 
-    void change(Change.Kind kind, Machine machine) {
+    void change(MembershipChange.Kind kind, Machine machine) {
         Member at = (world.oneIn(3) ? leader() : world.anyOf(world.machines)).member();
-        Change change = new Change(kind, machine.name, kind == Change.Kind.LEAD ? "" : machine.address());
-        if (at == null || (kind != Change.Kind.LEAD && !mayOrder(change))) {
+        MembershipChange change =
+                new MembershipChange(kind, machine.name, kind == MembershipChange.Kind.LEAD ? "" : machine.address());
+        if (at == null || (kind != MembershipChange.Kind.LEAD && !mayOrder(change))) {
             return;
         }
         Order order = new Order(change);
-        if (kind != Change.Kind.LEAD) {
+        if (kind != MembershipChange.Kind.LEAD) {
             open.add(order);
         }
         world.trace(at.name(), () -> ledger + " is asked for " + change);
         at.run(() -> at.replica(ledger).submit(order));
     }
 
-    private boolean mayOrder(Change change) {
+    private boolean mayOrder(MembershipChange change) {
         return !seats().isEmpty() && open.size() < MOST_OPEN_CHANGES && keepsQuorum(null, change);
     }
 
-    private boolean keepsQuorum(@Nullable Machine lost, @Nullable Change next) {
+    private boolean keepsQuorum(@Nullable Machine lost, @Nullable MembershipChange next) {
         view();
-        List<Seat> seats = settled;
-        List<Change> changes = new ArrayList<>();
+        List<ConfiguredMember> seats = settled;
+        List<MembershipChange> changes = new ArrayList<>();
         open.forEach(order -> changes.add(order.change));
         if (next != null) {
             changes.add(next);
@@ -134,20 +135,21 @@ final class Operator {
         int intact = 0;
         int broken = 0;
         for (Machine machine : world.machines) {
-            Seat seat = seats.stream()
+            ConfiguredMember seat = seats.stream()
                     .filter(each -> each.name().equals(machine.name))
                     .findAny()
-                    .orElse(new Seat(machine.name, "", 0, Seat.Role.LEARNER));
-            boolean mayVote = seat.role() != Seat.Role.LEARNER;
+                    .orElse(new ConfiguredMember(machine.name, "", 0, ConfiguredMember.Role.LEARNER));
+            boolean mayVote = seat.role() != ConfiguredMember.Role.LEARNER;
             boolean mayLeave = false;
-            for (Change change : changes) {
+            for (MembershipChange change : changes) {
                 if (change.name().equals(machine.name)) {
-                    mayVote |= change.kind() == Change.Kind.VOTER;
-                    mayLeave |= change.kind() != Change.Kind.VOTER;
+                    mayVote |= change.kind() == MembershipChange.Kind.VOTER;
+                    mayLeave |= change.kind() != MembershipChange.Kind.VOTER;
                 }
             }
-            boolean holdsSeat = seat.role() == Seat.Role.VOTER && seat.disk() == machine.disk();
-            if (machine.equals(lost) || (!holdsSeat && (seat.role() == Seat.Role.VOTER || machine.hasLostDisk()))) {
+            boolean holdsSeat = seat.role() == ConfiguredMember.Role.VOTER && seat.disk() == machine.disk();
+            if (machine.equals(lost)
+                    || (!holdsSeat && (seat.role() == ConfiguredMember.Role.VOTER || machine.hasLostDisk()))) {
                 broken += mayVote ? 1 : 0;
             } else if (holdsSeat && !mayLeave) {
                 intact++;
@@ -157,11 +159,11 @@ final class Operator {
                 && ((lost == null && broken == 0) || world.scenario.algorithm().isQuorum(intact, intact + broken));
     }
 
-    private final class Order implements Request {
-        private final Change change;
+    private final class Order implements SessionRequest {
+        private final MembershipChange change;
         private long index = Long.MAX_VALUE;
 
-        Order(Change change) {
+        Order(MembershipChange change) {
             this.change = change;
         }
 
@@ -171,8 +173,8 @@ final class Operator {
         }
 
         @Override
-        public Chunk.Kind kind() {
-            return Chunk.Kind.CHANGE;
+        public RequestChunk.Kind kind() {
+            return RequestChunk.Kind.CHANGE;
         }
 
         @Override
@@ -192,7 +194,7 @@ final class Operator {
         }
 
         @Override
-        public void failed(Failure failure, String message) {
+        public void failed(RequestFailure failure, String message) {
             world.trace("", () -> ledger + " fails " + change + ": " + message);
         }
     }

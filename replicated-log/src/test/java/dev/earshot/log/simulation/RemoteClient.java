@@ -1,33 +1,33 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Answers;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.session.Failure;
-import dev.earshot.log.session.Request;
-import dev.earshot.log.session.Session;
+import dev.earshot.log.data.ChunkAnswers;
+import dev.earshot.log.data.RequestChunk;
+import dev.earshot.log.session.RequestFailure;
+import dev.earshot.log.session.SessionRequest;
+import dev.earshot.log.session.SessionSender;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Session} outside the group. It is connected to one member at a time, and moves on when that is silent. */
+/** A {@link SessionSender} outside the group. It is connected to one member at a time, and moves on when that is silent. */
 final class RemoteClient {
-    final Ledger ledger;
+    final LogOracle ledger;
     private final World world;
     private final String name;
-    private final Session session;
+    private final SessionSender session;
     private @Nullable Connection connection;
     private long commit;
     private boolean watching;
 
-    RemoteClient(World world, Ledger ledger, String name) {
+    RemoteClient(World world, LogOracle ledger, String name) {
         this.world = world;
         this.ledger = ledger;
         this.name = name;
-        this.session = new Session(world.random::nextLong);
+        this.session = new SessionSender(world.random::nextLong);
     }
 
-    void submit(Request request) {
+    void submit(SessionRequest request) {
         session.add(request, world.time.now());
         if (connection == null) {
             connect();
@@ -46,7 +46,7 @@ final class RemoteClient {
             watching = false;
             long silence = session.isIdle() ? 0 : world.time.now() - session.since();
             if (silence > world.scenario.settings().patience()) {
-                session.fail(Failure.TIMEOUT, "no answer came");
+                session.fail(RequestFailure.TIMEOUT, "no answer came");
             } else if (silence >= patience) {
                 connect();
             }
@@ -73,7 +73,7 @@ final class RemoteClient {
 
     private void flush() {
         while (connection != null) {
-            Chunk chunk = session.next(commit);
+            RequestChunk chunk = session.next(commit);
             if (chunk == null) {
                 return;
             }
@@ -96,11 +96,11 @@ final class RemoteClient {
             this.member = member;
         }
 
-        private void back(Answers answers) {
+        private void back(ChunkAnswers answers) {
             world.time.after(latency, () -> receive(answers));
         }
 
-        void send(Chunk chunk) {
+        void send(RequestChunk chunk) {
             sessions.add(chunk.session());
             world.time.after(
                     latency, () -> member.run(() -> member.replica(ledger).relay(chunk, this::back)));
@@ -110,7 +110,7 @@ final class RemoteClient {
             world.time.after(latency, () -> member.run(() -> sessions.forEach(member.replica(ledger)::forget)));
         }
 
-        private void receive(Answers answers) {
+        private void receive(ChunkAnswers answers) {
             if (equals(connection)) {
                 if (answers.isEvicted()) {
                     world.count(Event.SESSION_EVICTED);

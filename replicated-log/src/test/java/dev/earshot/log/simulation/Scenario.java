@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.data.Limits;
-import dev.earshot.log.ports.Settings;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.ports.HostSettings;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -27,7 +27,7 @@ record Scenario(
         int logs,
         boolean durable,
         Set<Fault> faults,
-        Settings settings,
+        HostSettings settings,
         long duration,
         long latency,
         long syncTime,
@@ -69,19 +69,21 @@ record Scenario(
                 brief || random.nextInt(6) > 0 ? 1 : random.nextInt(2, 4),
                 random.nextInt(brief ? 3 : 6) > 0,
                 faults,
-                new Settings(
+                new HostSettings(
                         TIMEOUT,
                         pick(random, 2, 5, 8) * TIMEOUT,
                         pick(random, 1, 1, 30) / 100.0,
                         large ? 1 << 20 : pick(random, 100, 600, 2000, 1 << 20),
-                        seed % 3 == 0 && !faults.contains(Fault.SESSION_FLOOD) && !large ? Scarcity.MEMORY : 1L << 40),
+                        seed % 3 == 0 && !faults.contains(Fault.SESSION_FLOOD) && !large
+                                ? ResourceLimitFaults.MEMORY
+                                : 1L << 40),
                 brief
                         ? random.nextLong(TIMEOUT / 4, 2 * TIMEOUT)
                         : (random.nextInt(80) == 0 ? random.nextInt(10, 30) : random.nextInt(2, 5)) * TIMEOUT,
                 pick(random, MILLI / 10, MILLI, plot == Plot.SWARM ? 30 * MILLI : 5 * MILLI),
                 pick(random, MILLI / 10, 2 * MILLI, plot == Plot.SWARM ? 40 * MILLI : 5 * MILLI),
-                large ? Limits.COMMAND - 100 : brief ? 0 : (int) pick(random, 0, 0, 100, 3000),
-                !brief && random.nextInt(150) == 0 ? 2 * Limits.PIECE : 0);
+                large ? LogLimits.COMMAND - 100 : brief ? 0 : (int) pick(random, 0, 0, 100, 3000),
+                !brief && random.nextInt(150) == 0 ? 2 * LogLimits.PIECE : 0);
     }
 
     private static Set<Fault> faults(SplittableRandom random, boolean brief) {

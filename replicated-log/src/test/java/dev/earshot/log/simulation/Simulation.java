@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Operation;
-import dev.earshot.log.ports.Position;
+import dev.earshot.log.ports.ReplicaStatus;
 import dev.earshot.log.slot.SlotObserver;
 import java.util.List;
 import java.util.Set;
@@ -82,7 +82,7 @@ public final class Simulation {
             case ONE_PAUSED_MEMBER, ONE_STALLED_DISK, ONE_ONE_WAY_PARTITION -> disturbOne();
         }
         nemesis.heal();
-        Recovery recovery = new Recovery(world, workload);
+        ConvergenceCheck recovery = new ConvergenceCheck(world, workload);
         Machine spared = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
         if (world.oneIn(scenario.brief() ? 12 : 4) && nemesis.canSpareDiskOf(spared)) {
             recovery.runWithout(spared);
@@ -91,8 +91,8 @@ public final class Simulation {
         if (scenario.plot() == Scenario.Plot.LEADER_CRASH || scenario.plot() == Scenario.Plot.ONE_PAUSED_MEMBER) {
             new JumpingClocks(world, workload).run();
         }
-        Scarcity.strike(world, workload);
-        Accidents.strike(world, workload);
+        ResourceLimitFaults.strike(world, workload);
+        StorageAccidents.strike(world, workload);
         if (world.seed % SLOW == 0 && world.observers == null) {
             new SlowRun(Schedule.of(world.seed), world.trace).run();
         }
@@ -160,7 +160,8 @@ public final class Simulation {
     private void disturbOne() {
         warmUp();
         Machine target = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
-        List<Position> before = world.operators.stream().map(Operator::view).toList();
+        List<ReplicaStatus> before =
+                world.operators.stream().map(Operator::view).toList();
         long duration = 3 * TIMEOUT + world.random.nextLong(TIMEOUT);
         workload.begin(duration);
         workload.watch(target, duration);
@@ -195,7 +196,7 @@ public final class Simulation {
         return List.of(target);
     }
 
-    private void expectAnswers(List<Machine> except, Ledger ledger, long limit, Check check) {
+    private void expectAnswers(List<Machine> except, LogOracle ledger, long limit, Check check) {
         Set<String> waiting = new TreeSet<>();
         for (Machine machine : world.machines) {
             if (!except.contains(machine)) {

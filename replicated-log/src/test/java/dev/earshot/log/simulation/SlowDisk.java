@@ -1,13 +1,13 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.store.Store;
+import dev.earshot.log.store.LogStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 
 /** Delays a store's syncs. Each covers only what was appended before it began, so an entry may wait for two. */
 final class SlowDisk implements InvocationHandler {
-    private final Store store;
+    private final LogStore store;
     private final World world;
     private final Member member;
     private long appended;
@@ -15,15 +15,15 @@ final class SlowDisk implements InvocationHandler {
     private long syncing;
     private long synced;
 
-    private SlowDisk(Store store, World world, Member member) {
+    private SlowDisk(LogStore store, World world, Member member) {
         this.store = store;
         this.world = world;
         this.member = member;
     }
 
-    static Store around(Store store, World world, Member member) {
-        return (Store) Proxy.newProxyInstance(
-                Store.class.getClassLoader(), new Class<?>[] {Store.class}, new SlowDisk(store, world, member));
+    static LogStore around(LogStore store, World world, Member member) {
+        return (LogStore) Proxy.newProxyInstance(
+                LogStore.class.getClassLoader(), new Class<?>[] {LogStore.class}, new SlowDisk(store, world, member));
     }
 
     @Override

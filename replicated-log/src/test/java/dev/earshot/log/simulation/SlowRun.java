@@ -1,9 +1,9 @@
 package dev.earshot.log.simulation;
 
-import dev.earshot.log.ports.Reading;
-import dev.earshot.log.ports.Settings;
-import dev.earshot.log.session.Failure;
-import dev.earshot.log.session.Request;
+import dev.earshot.log.ports.HostSettings;
+import dev.earshot.log.ports.ReadCallback;
+import dev.earshot.log.session.RequestFailure;
+import dev.earshot.log.session.SessionRequest;
 import dev.earshot.log.simulation.Schedule.Choice;
 import dev.earshot.log.simulation.Schedule.Strike;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class SlowRun {
 
     private final Schedule schedule;
     private final World world;
-    private final Ledger ledger;
+    private final LogOracle ledger;
     private final Set<Call> waiting = new LinkedHashSet<>();
 
     /** The bounds on latency after a start or strike, and once the group has recovered. */
@@ -40,7 +40,7 @@ final class SlowRun {
         this.schedule = schedule;
         Algorithm algorithm = Algorithm.values()[(int) schedule.get(Choice.ALGORITHM)];
         int voters = (int) Math.max(schedule.get(Choice.VOTERS), algorithm.isQuorum(2, 3) ? 3 : 4);
-        Settings settings = new Settings(TIMEOUT, 1000 * TIMEOUT, 0.01, 1 << 13);
+        HostSettings settings = new HostSettings(TIMEOUT, 1000 * TIMEOUT, 0.01, 1 << 13);
         Scenario scenario = new Scenario(
                 false,
                 Scenario.Plot.SWARM,
@@ -180,7 +180,7 @@ final class SlowRun {
         world.time.after(world.about(TIMEOUT / 30), this::call);
     }
 
-    private final class Call implements Request, Reading {
+    private final class Call implements SessionRequest, ReadCallback {
         private final Member member;
         private final long began = world.time.now();
         private final long knownBefore = acknowledged;
@@ -218,7 +218,7 @@ final class SlowRun {
         }
 
         @Override
-        public void failed(Failure failure, String message) {
+        public void failed(RequestFailure failure, String message) {
             world.violate(Check.LATENCY, this + " fails in " + schedule + ": " + message, null);
         }
 

@@ -1,9 +1,9 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Call;
-import dev.earshot.log.ports.Reading;
-import dev.earshot.log.session.Failure;
-import dev.earshot.log.session.Request;
+import dev.earshot.log.ports.ReadCallback;
+import dev.earshot.log.session.RequestFailure;
+import dev.earshot.log.session.SessionRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class Workload {
 
     /** For this long, reads at the machine whenever a write has completed at another, which is how a stale leader shows. */
     void watch(Machine machine, long duration) {
-        Ledger ledger = world.anyOf(world.ledgers);
+        LogOracle ledger = world.anyOf(world.ledgers);
         Machine other = world.anotherThan(machine);
         boolean byLease = world.random.nextInt(100) < leasePercent;
         long interval = world.about(Scenario.TIMEOUT / 2);
@@ -71,7 +71,7 @@ final class Workload {
     }
 
     private void call(Machine machine) {
-        Ledger ledger = world.anyOf(world.ledgers);
+        LogOracle ledger = world.anyOf(world.ledgers);
         if (world.random.nextInt(100) >= readPercent) {
             if (remotes.isEmpty() || !world.oneIn(3)) {
                 write(machine.member(), ledger, ok -> {});
@@ -86,19 +86,19 @@ final class Workload {
         }
     }
 
-    void write(@Nullable Member member, Ledger ledger, Consumer<Boolean> then) {
+    void write(@Nullable Member member, LogOracle ledger, Consumer<Boolean> then) {
         if (member != null) {
             member.run(() -> member.replica(ledger).submit(new Write(member, member.machine.number, ledger, then)));
         }
     }
 
-    void read(@Nullable Member member, Ledger ledger, boolean byLease, Consumer<Boolean> then) {
+    void read(@Nullable Member member, LogOracle ledger, boolean byLease, Consumer<Boolean> then) {
         if (member != null) {
             member.run(() -> member.replica(ledger).read(byLease, new Read(member, ledger, byLease, then)));
         }
     }
 
-    private void readStale(@Nullable Member member, Ledger ledger) {
+    private void readStale(@Nullable Member member, LogOracle ledger) {
         if (member != null) {
             member.run(() -> {
                 int position = member.state(ledger).applied();
@@ -125,12 +125,12 @@ final class Workload {
     /** A call that is in the history. */
     private class Waiting {
         final Object sender;
-        final Ledger ledger;
+        final LogOracle ledger;
         final Call call;
         final int operation;
         private final Consumer<Boolean> then;
 
-        Waiting(Object sender, int client, Ledger ledger, Call call, Consumer<Boolean> then) {
+        Waiting(Object sender, int client, LogOracle ledger, Call call, Consumer<Boolean> then) {
             this.sender = sender;
             this.ledger = ledger;
             this.call = call;
@@ -161,11 +161,11 @@ final class Workload {
         }
     }
 
-    private final class Write extends Waiting implements Request {
+    private final class Write extends Waiting implements SessionRequest {
         private final Command command;
         private final byte[] bytes;
 
-        Write(Object sender, int client, Ledger ledger, Consumer<Boolean> then) {
+        Write(Object sender, int client, LogOracle ledger, Consumer<Boolean> then) {
             super(sender, client, ledger, anyWrite(), then);
             int after = -1;
             for (Waiting each : waiting) {
@@ -192,12 +192,12 @@ final class Workload {
         }
 
         @Override
-        public void failed(Failure failure, String message) {
-            if (failure == Failure.TIMEOUT) {
+        public void failed(RequestFailure failure, String message) {
+            if (failure == RequestFailure.TIMEOUT) {
                 world.count(Event.COMMAND_TIMED_OUT);
             }
             world.check(
-                    failure != Failure.EVICTED || world.scenario.has(Fault.SESSION_FLOOD),
+                    failure != RequestFailure.EVICTED || world.scenario.has(Fault.SESSION_FLOOD),
                     Check.NO_FAILURE,
                     () -> "the session of " + sender + " is evicted without a cause");
             giveUp(message);
@@ -209,13 +209,13 @@ final class Workload {
         }
     }
 
-    private final class Read extends Waiting implements Reading {
+    private final class Read extends Waiting implements ReadCallback {
         private final Member member;
         private final boolean byLease;
         private final int knownBefore;
         private final long began = world.time.now();
 
-        Read(Member member, Ledger ledger, boolean byLease, Consumer<Boolean> then) {
+        Read(Member member, LogOracle ledger, boolean byLease, Consumer<Boolean> then) {
             super(member, member.machine.number, ledger, Call.read(world.anyOf(KEYS)), then);
             this.member = member;
             this.byLease = byLease;
@@ -237,7 +237,7 @@ final class Workload {
         }
 
         @Override
-        public void failed(Failure failure, String message) {
+        public void failed(RequestFailure failure, String message) {
             giveUp(message);
         }
 

@@ -19,10 +19,10 @@ final class World {
     final Scenario scenario;
     final Timeline time = new Timeline();
     final List<Machine> machines = new ArrayList<>();
-    final List<Ledger> ledgers = new ArrayList<>();
+    final List<LogOracle> ledgers = new ArrayList<>();
     final List<Operator> operators = new ArrayList<>();
     final Links links;
-    final Locks locks = new Locks(this);
+    final LockExpiryCheck locks = new LockExpiryCheck(this);
     final long[] counts = new long[Event.values().length];
     final @Nullable Function<String, SlotObserver> observers;
     Consumer<Event> listener = event -> {};
@@ -44,7 +44,7 @@ final class World {
         random = new SplittableRandom(seed);
         scenario = scenarios.apply(random);
         for (int i = 0; i < scenario.logs(); i++) {
-            ledgers.add(new Ledger(this, "log" + i));
+            ledgers.add(new LogOracle(this, "log" + i));
             operators.add(new Operator(this, ledgers.get(i)));
         }
         for (int i = 0; i < scenario.founders() + scenario.spares(); i++) {
@@ -63,7 +63,7 @@ final class World {
         return machines.get((machine.number + random.nextInt(1, Math.max(2, n))) % n);
     }
 
-    Ledger ledger(String log) {
+    LogOracle ledger(String log) {
         return ledgers.get(log.charAt(log.length() - 1) - '0');
     }
 

@@ -2,7 +2,7 @@ package dev.earshot.log.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.simulation.Algorithm;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.CoordinatedProcess;
@@ -133,7 +133,7 @@ class FastPathsTest {
     static final class KeepsSomeValues<V> extends Base<V> {
         @Override
         void proposed(Mailbox<V> in) {
-            if (own.hashCode() != FirstPhase.sample(7).hashCode()) {
+            if (own.hashCode() != FirstPhaseProbe.sample(7).hashCode()) {
                 own = Optional.empty();
             }
         }
@@ -253,9 +253,9 @@ class FastPathsTest {
     void each_proposal_is_checked_before_it_leaves_early() {
         SlotProtocol slots = slots(KeepsSomeValues.class);
 
-        assertThat(slots.mayForget(3, FirstPhase.sample(6), Batch.takeover("a")))
+        assertThat(slots.mayForget(3, FirstPhaseProbe.sample(6), LogBatch.takeover("a")))
                 .isTrue();
-        assertThat(slots.mayForget(3, FirstPhase.sample(7), Batch.takeover("a")))
+        assertThat(slots.mayForget(3, FirstPhaseProbe.sample(7), LogBatch.takeover("a")))
                 .isFalse();
     }
 
@@ -273,8 +273,8 @@ class FastPathsTest {
     void the_simulated_protocols_have_the_paths_that_are_proved_of_them() {
         SlotProtocol standard = SlotProtocol.standard();
 
-        assertThat(FirstPhase.proposal(standard, 3)).isEqualTo(standard.earlyRound());
-        assertThat(FirstPhase.forgets(standard, 3, FirstPhase.sample(1), Batch.takeover("a")))
+        assertThat(FirstPhaseProbe.proposal(standard, 3)).isEqualTo(standard.earlyRound());
+        assertThat(FirstPhaseProbe.forgets(standard, 3, FirstPhaseProbe.sample(1), LogBatch.takeover("a")))
                 .isTrue();
         assertThat(proved(standard)).isEqualTo(FastPaths.ALL);
         for (Algorithm each : Algorithm.values()) {

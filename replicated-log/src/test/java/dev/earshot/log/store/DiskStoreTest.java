@@ -9,7 +9,7 @@ import static dev.earshot.log.store.Samples.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import dev.earshot.runtime.core.RefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,11 +55,11 @@ class DiskStoreTest {
     @Test
     void an_append_waits_for_the_disk_when_too_much_is_unsynced() {
         DiskStore store = deferred();
-        Batch value = Samples.batch(1, 1 << 20);
+        LogBatch value = Samples.batch(1, 1 << 20);
         int fitting = DiskStore.UNSYNCED >> 20;
 
         for (int slot = 1; slot <= fitting + 1; slot++) {
-            store.append("a", new Entry.Chosen(slot, value));
+            store.append("a", new WalEntry.Chosen(slot, value));
         }
 
         assertThat(store.synced()).isEqualTo(fitting);
@@ -67,9 +67,10 @@ class DiskStoreTest {
 
     @Test
     void a_value_is_written_once_across_segments_and_starts() throws IOException {
-        Batch value = Samples.batch(2, 100_000);
-        List<Entry> entries = List.of(Samples.voted(2, value), Samples.voted(2, value), new Entry.Chosen(2, value));
-        for (Entry entry : entries) {
+        LogBatch value = Samples.batch(2, 100_000);
+        List<WalEntry> entries =
+                List.of(Samples.voted(2, value), Samples.voted(2, value), new WalEntry.Chosen(2, value));
+        for (WalEntry entry : entries) {
             try (DiskStore store = open(volume, SEGMENT)) {
                 sync(store, "a", entry);
                 Samples.snapshot(store, "a", 1, 0);
@@ -97,12 +98,12 @@ class DiskStoreTest {
         assertThat(volume.growingForces() - growing).isLessThanOrEqualTo(3);
 
         long written = 0;
-        Batch value = Samples.batch(1, 1 << 18);
+        LogBatch value = Samples.batch(1, 1 << 18);
         for (int slot = 1; slot <= 20; slot++) {
             // the store takes a few blocks to notice that they have become large
             written = slot <= 10 ? volume.written() : written;
             sync(store, "large", Samples.voted(slot, value));
-            sync(store, "large", new Entry.Chosen(slot, value));
+            sync(store, "large", new WalEntry.Chosen(slot, value));
         }
         assertThat(volume.written() - written).isBetween(11L << 18, 12L << 18);
     }
@@ -160,7 +161,7 @@ class DiskStoreTest {
     @Test
     void a_full_disk_says_so() {
         DiskStore store = open(volume, SEGMENT);
-        Store.Draft draft = store.draft("a", 1);
+        LogStore.Draft draft = store.draft("a", 1);
         volume.capacity(volume.used());
         String message =
                 "the log store (simulated) failed: No space left on device; see that the folder is writable and"
@@ -178,9 +179,9 @@ class DiskStoreTest {
     @Test
     void a_draft_that_outlives_its_store_is_not_committed_but_deleted() throws IOException {
         DiskStore store = open(volume, SEGMENT);
-        Store.Draft draft = store.draft("a", 1);
+        LogStore.Draft draft = store.draft("a", 1);
         draft.out().write(new byte[100_000]);
-        Store.Draft empty = store.draft("a", 2);
+        LogStore.Draft empty = store.draft("a", 2);
         store.close();
         assertThat(volume.list()).contains("draft-1");
 
@@ -193,7 +194,7 @@ class DiskStoreTest {
 
     @Test
     void both_stores_give_back_the_latest_snapshot_in_any_parts() throws IOException {
-        for (Store store : List.of(new MemoryStore(1), open(volume, SEGMENT))) {
+        for (LogStore store : List.of(new MemoryStore(1), open(volume, SEGMENT))) {
             int slot = 0;
             for (int size : new int[] {0, 1, 65_535, 65_536, 65_537, 140_000}) {
                 byte[] content = Samples.bytes(++slot, size);
@@ -202,7 +203,7 @@ class DiskStoreTest {
                 Samples.snapshot(store, "a", slot, size);
                 Samples.snapshot(store, "a", slot - 1, 7);
 
-                try (Store.Snapshot snapshot = Samples.latest(store, "a")) {
+                try (LogStore.Snapshot snapshot = Samples.latest(store, "a")) {
                     Samples.snapshot(store, "a", ++slot, 7);
                     assertThat(snapshot.size()).isEqualTo(size);
                     assertThat(snapshot.checksum()).isEqualTo((int) crc.getValue());
@@ -220,7 +221,7 @@ class DiskStoreTest {
         List<String> logs = List.of("", "../x", "Log", "log", "CON", "\0\n", "\ud800", "?", "\u20ac".repeat(255));
         Path folder = parent.resolve("new/store");
         long disk;
-        try (DiskStore store = open(Volume.of(folder), SEGMENT)) {
+        try (DiskStore store = open(StorageVolume.of(folder), SEGMENT)) {
             disk = store.disk();
             for (String log : logs) {
                 Samples.snapshot(store, log, logs.indexOf(log), 1);
@@ -228,17 +229,17 @@ class DiskStoreTest {
             }
             assertThatThrownBy(() -> store.append("x".repeat(256), Samples.FOUNDED))
                     .hasMessage("the name of a log has at most 255 characters");
-            assertThatThrownBy(() -> open(Volume.of(folder), SEGMENT))
+            assertThatThrownBy(() -> open(StorageVolume.of(folder), SEGMENT))
                     .isInstanceOf(RefusedException.class)
                     .hasMessage("the log store " + folder
                             + " is in use by a member that is running; stop that one, or name another folder");
         }
 
-        try (DiskStore store = open(Volume.of(folder), SEGMENT)) {
+        try (DiskStore store = open(StorageVolume.of(folder), SEGMENT)) {
             assertThat(store.disk()).isEqualTo(disk);
             for (String log : logs) {
                 assertThat(texts(store.recover(log))).containsExactly(Samples.text(chosen(10, logs.indexOf(log))));
-                try (Store.Snapshot snapshot = Samples.latest(store, log)) {
+                try (LogStore.Snapshot snapshot = Samples.latest(store, log)) {
                     assertThat(snapshot.slot()).isEqualTo(logs.indexOf(log));
                 }
             }
@@ -249,8 +250,8 @@ class DiskStoreTest {
     void a_folder_of_other_files_is_left_as_it_is(@TempDir Path folder) throws IOException {
         Path notes = Files.createFile(folder.resolve("notes.txt"));
 
-        assertThatThrownBy(() -> open(Volume.of(folder), SEGMENT)).isInstanceOf(RefusedException.class);
-        assertThatThrownBy(() -> open(Volume.of(notes), SEGMENT)).hasMessageContaining("NotDirectoryException");
-        assertThat(Volume.of(folder).list()).containsExactly("notes.txt");
+        assertThatThrownBy(() -> open(StorageVolume.of(folder), SEGMENT)).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> open(StorageVolume.of(notes), SEGMENT)).hasMessageContaining("NotDirectoryException");
+        assertThat(StorageVolume.of(folder).list()).containsExactly("notes.txt");
     }
 }

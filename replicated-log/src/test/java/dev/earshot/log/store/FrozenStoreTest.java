@@ -3,8 +3,8 @@ package dev.earshot.log.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.log.LogHost;
-import dev.earshot.log.data.Batch;
-import dev.earshot.log.data.Mark;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.SyncPoint;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.specs.lockstep.Protocol;
@@ -25,16 +25,16 @@ class FrozenStoreTest {
     void a_store_of_format_1_opens_whole() throws IOException {
         SimulatedVolume volume = new SimulatedVolume(1);
         Identity identity = unpack("format-1.zip", volume);
-        Batch value = Samples.batch(3, 5000);
+        LogBatch value = Samples.batch(3, 5000);
 
         try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20);
-                Store.Snapshot snapshot = Samples.latest(store, "Orders/\u20ac")) {
+                LogStore.Snapshot snapshot = Samples.latest(store, "Orders/\u20ac")) {
             assertThat(store.disk()).isEqualTo(42);
             assertThat(store.recover("idle")).containsExactly(Samples.FOUNDED);
             assertThat(Samples.texts(store.recover("Orders/\u20ac")))
                     .isEqualTo(Samples.texts(List.of(
-                            Samples.voted(3, value, Batch.takeover("p1")),
-                            new Entry.Chosen(3, value),
+                            Samples.voted(3, value, LogBatch.takeover("p1")),
+                            new WalEntry.Chosen(3, value),
                             Samples.chosen(4, 9))));
             assertThat(snapshot.slot()).isEqualTo(2);
             assertThat(snapshot.content().readAllBytes()).isEqualTo(new byte[70_000]);
@@ -47,11 +47,11 @@ class FrozenStoreTest {
         Identity identity = unpack("marks-1.zip", volume);
 
         try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
-            long end = Segments.position(2, 2 * Block.PAGE);
-            assertThat(store.marks().of(5)).isEqualTo(new Mark(5, 6, 7));
-            assertThat(store.marks().of(8)).isEqualTo(new Mark(8, 9, 10));
-            assertThat(store.marks().has(new Mark(42, 43, end))).isTrue();
-            assertThat(store.marks().has(new Mark(42, 43, end + 1))).isFalse();
+            long end = WriteAheadLog.position(2, 2 * WalBlock.PAGE);
+            assertThat(store.marks().of(5)).isEqualTo(new SyncPoint(5, 6, 7));
+            assertThat(store.marks().of(8)).isEqualTo(new SyncPoint(8, 9, 10));
+            assertThat(store.marks().has(new SyncPoint(42, 43, end))).isTrue();
+            assertThat(store.marks().has(new SyncPoint(42, 43, end + 1))).isFalse();
             assertThat(store.marks().isCopy()).isTrue();
         }
     }
@@ -60,16 +60,16 @@ class FrozenStoreTest {
     void a_store_of_format_2_opens_with_its_aliases() throws IOException {
         SimulatedVolume volume = new SimulatedVolume(1);
         Identity identity = unpack("format-2.zip", volume);
-        var codecs = SlotProtocol.of(Protocol.of(AliasedVotes<Batch>::new)).codecs();
+        var codecs = SlotProtocol.of(Protocol.of(AliasedVotes<LogBatch>::new)).codecs();
 
         try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
-            Entry.Voted voted = (Entry.Voted) store.recover("a").get(1);
+            WalEntry.Voted voted = (WalEntry.Voted) store.recover("a").get(1);
             List<Object> lists = Arrays.stream(codecs.readState(voted.state(), voted.values()))
                     .filter(List.class::isInstance)
                     .toList();
 
             assertThat(lists.get(0)).isEqualTo(voted.values()).isSameAs(lists.get(1));
-            assertThat(Meta.read(volume).format()).isEqualTo(2);
+            assertThat(StoreManifest.read(volume).format()).isEqualTo(2);
         }
     }
 
@@ -80,7 +80,7 @@ class FrozenStoreTest {
 
         try (DiskStore store =
                 DiskStore.open(volume, "p0", identity, true, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
-            assertThat(Meta.read(volume).format()).isEqualTo(2);
+            assertThat(StoreManifest.read(volume).format()).isEqualTo(2);
             assertThat(store.recover("idle")).containsExactly(Samples.FOUNDED);
         }
     }
@@ -95,11 +95,14 @@ class FrozenStoreTest {
                 .local(1)
                 .close();
 
-        assertThat(Meta.read(Volume.toRead(plain.resolve("p0"))).format()).isEqualTo(1);
-        assertThat(Meta.read(Volume.toRead(aliased.resolve("p0"))).format()).isEqualTo(2);
+        assertThat(StoreManifest.read(StorageVolume.toRead(plain.resolve("p0"))).format())
+                .isEqualTo(1);
+        assertThat(StoreManifest.read(StorageVolume.toRead(aliased.resolve("p0")))
+                        .format())
+                .isEqualTo(2);
     }
 
-    private static Identity unpack(String name, Volume volume) throws IOException {
+    private static Identity unpack(String name, StorageVolume volume) throws IOException {
         volume.lock();
         try (volume;
                 ZipInputStream zip =

@@ -1,11 +1,11 @@
 package dev.earshot.log.store;
 
-import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.BatchFormat;
-import dev.earshot.log.data.Chunk;
-import dev.earshot.log.data.Config;
-import dev.earshot.log.data.Part;
-import dev.earshot.log.data.Seat;
+import dev.earshot.log.data.BatchItem;
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.data.MembershipConfig;
+import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
 import java.io.IOException;
@@ -19,8 +19,10 @@ import java.util.Random;
 final class Samples {
     static final Identity IDENTITY = identity("log");
     static final int SEGMENT = 16 << 10;
-    static final Entry FOUNDED =
-            new Entry.Founded(77, new Config(List.of(new Seat("p0", "localhost:1", 5, Seat.Role.VOTER)), "p0", 3));
+    static final WalEntry FOUNDED = new WalEntry.Founded(
+            77,
+            new MembershipConfig(
+                    List.of(new ConfiguredMember("p0", "localhost:1", 5, ConfiguredMember.Role.VOTER)), "p0", 3));
 
     private Samples() {}
 
@@ -29,7 +31,7 @@ final class Samples {
     }
 
     /** A store that syncs within the call of {@code sync}. */
-    static DiskStore open(Volume volume, long segmentBytes) {
+    static DiskStore open(StorageVolume volume, long segmentBytes) {
         return DiskStore.open(volume, "p0", IDENTITY, () -> 42, Runnable::run, () -> {}, segmentBytes);
     }
 
@@ -39,51 +41,51 @@ final class Samples {
         return bytes;
     }
 
-    static Batch batch(long slot, int length) {
-        Part chunk = Chunk.of(1, 2, slot, 0, Chunk.Kind.COMMAND, new byte[][] {bytes(slot, length)});
-        return new Batch(slot, length, "p0", List.of(chunk));
+    static LogBatch batch(long slot, int length) {
+        BatchItem chunk = RequestChunk.of(1, 2, slot, 0, RequestChunk.Kind.COMMAND, new byte[][] {bytes(slot, length)});
+        return new LogBatch(slot, length, "p0", List.of(chunk));
     }
 
-    static Entry voted(long slot, Batch... values) {
-        return new Entry.Voted(slot, 2, bytes(slot, 5), List.of(values));
+    static WalEntry voted(long slot, LogBatch... values) {
+        return new WalEntry.Voted(slot, 2, bytes(slot, 5), List.of(values));
     }
 
-    static Entry chosen(long slot, int length) {
-        return new Entry.Chosen(slot, batch(slot, length));
+    static WalEntry chosen(long slot, int length) {
+        return new WalEntry.Chosen(slot, batch(slot, length));
     }
 
-    static void sync(Store store, String log, Entry entry) {
+    static void sync(LogStore store, String log, WalEntry entry) {
         store.append(log, entry);
         store.sync();
     }
 
-    static void snapshot(Store store, String log, long slot, int length) throws IOException {
-        Store.Draft draft = store.draft(log, slot);
+    static void snapshot(LogStore store, String log, long slot, int length) throws IOException {
+        LogStore.Draft draft = store.draft(log, slot);
         draft.out().write(bytes(slot, length));
         draft.commit();
         store.trim(log, slot);
     }
 
-    static Store.Snapshot latest(Store store, String log) {
+    static LogStore.Snapshot latest(LogStore store, String log) {
         return Objects.requireNonNull(store.snapshot(log), log);
     }
 
-    /** Entries as text that covers the content of their values, which {@link Batch#equals} does not. */
-    static List<String> texts(List<Entry> entries) {
+    /** Entries as text that covers the content of their values, which {@link LogBatch#equals} does not. */
+    static List<String> texts(List<WalEntry> entries) {
         return entries.stream().map(Samples::text).toList();
     }
 
-    static String text(Entry entry) {
-        if (entry instanceof Entry.Voted voted) {
+    static String text(WalEntry entry) {
+        if (entry instanceof WalEntry.Voted voted) {
             return "voted " + voted.slot() + " " + voted.round() + Arrays.toString(voted.state())
                     + voted.values().stream().map(Samples::text).toList();
         }
-        return entry instanceof Entry.Chosen chosen
+        return entry instanceof WalEntry.Chosen chosen
                 ? "chosen " + chosen.slot() + " " + text(chosen.value())
                 : entry.toString();
     }
 
-    private static String text(Batch batch) {
+    private static String text(LogBatch batch) {
         ByteBuffer bytes = ByteBuffer.allocate(BatchFormat.size(batch));
         BatchFormat.write(batch, bytes);
         return batch + ":" + Arrays.hashCode(bytes.array());

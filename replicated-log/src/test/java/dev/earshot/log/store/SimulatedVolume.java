@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * <p>After {@link #crash} or {@link #kill} it refuses all until the next {@link #lock}. Close the old store then, which
  * changes nothing and disarms its tasks and drafts, and open a new one on the same object.
  */
-public final class SimulatedVolume implements Volume {
+public final class SimulatedVolume implements StorageVolume {
     private static final int SECTOR = 512;
     private static final int PAGE = 4096;
     private static final long NEVER = Long.MAX_VALUE;
@@ -83,7 +83,7 @@ public final class SimulatedVolume implements Volume {
     public void damage(String name) {
         Inode inode = inode(name);
         inode.force();
-        int offset = random.nextInt(name.startsWith("segment") ? Block.HEAD : inode.size);
+        int offset = random.nextInt(name.startsWith("segment") ? WalBlock.HEAD : inode.size);
         switch (random.nextInt(4)) {
             case 0 -> {
                 names.remove(name);

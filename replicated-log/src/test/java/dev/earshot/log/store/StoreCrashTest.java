@@ -3,7 +3,7 @@ package dev.earshot.log.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.LogBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -62,7 +62,7 @@ class StoreCrashTest {
         }
     }
 
-    private static void seeds(int from, int to, UnaryOperator<Volume> fault) {
+    private static void seeds(int from, int to, UnaryOperator<StorageVolume> fault) {
         for (int seed = from; seed < to; seed++) {
             try {
                 new Run(seed, fault).lives();
@@ -77,14 +77,14 @@ class StoreCrashTest {
     private static final class Run {
         private final SplittableRandom random;
         private final SimulatedVolume disk;
-        private final Volume volume;
+        private final StorageVolume volume;
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private final List<Appended> appended = new ArrayList<>();
         private final long[] slots = new long[LOGS.size()];
         private final long[] snapshots = new long[LOGS.size()];
         private int durable;
 
-        Run(long seed, UnaryOperator<Volume> fault) {
+        Run(long seed, UnaryOperator<StorageVolume> fault) {
             random = new SplittableRandom(seed);
             disk = new SimulatedVolume(seed);
             volume = fault.apply(disk);
@@ -115,7 +115,7 @@ class StoreCrashTest {
             disk.failAfter(first);
             try {
                 for (int slot = 1; slot <= 8; slot++) {
-                    Entry entry = Samples.chosen(slot, 600);
+                    WalEntry entry = Samples.chosen(slot, 600);
                     appended.add(new Appended(0, slot, Samples.text(entry)));
                     Samples.sync(store, "a", entry);
                     durable = (int) store.synced();
@@ -177,7 +177,7 @@ class StoreCrashTest {
             }
         }
 
-        private void work(Store store) throws IOException {
+        private void work(LogStore store) throws IOException {
             int before = appended.size();
             for (int steps = random.nextInt(random.nextBoolean() ? 5 : 200); steps > 0; steps--) {
                 int log = random.nextInt(20) == 0 ? 2 : random.nextInt(2);
@@ -197,20 +197,20 @@ class StoreCrashTest {
             }
         }
 
-        private void append(Store store, int log) {
+        private void append(LogStore store, int log) {
             long slot = slots[log] + 1;
-            Batch value = Samples.batch(slot, (int) (slot % 3 * 2500) + random.nextInt(2));
-            Entry entry =
-                    random.nextBoolean() ? Samples.voted(slot, value, value) : new Entry.Chosen(++slots[log], value);
+            LogBatch value = Samples.batch(slot, (int) (slot % 3 * 2500) + random.nextInt(2));
+            WalEntry entry =
+                    random.nextBoolean() ? Samples.voted(slot, value, value) : new WalEntry.Chosen(++slots[log], value);
             store.append(LOGS.get(log), entry);
             appended.add(new Appended(log, slot, Samples.text(entry)));
         }
 
-        private void compare(Store store) throws IOException {
+        private void compare(LogStore store) throws IOException {
             List<Deque<String>> found = new ArrayList<>();
             for (int log = 0; log < LOGS.size(); log++) {
                 found.add(new ArrayDeque<>(Samples.texts(store.recover(LOGS.get(log)))));
-                try (Store.Snapshot snapshot = store.snapshot(LOGS.get(log))) {
+                try (LogStore.Snapshot snapshot = store.snapshot(LOGS.get(log))) {
                     long slot = snapshot == null ? 0 : snapshot.slot();
                     assertThat(slot).isGreaterThanOrEqualTo(snapshots[log]);
                     snapshots[log] = slot;
@@ -238,7 +238,7 @@ class StoreCrashTest {
     }
 
     /** A volume that only pretends to sync its folder, or the files whose names begin so. */
-    private record Lying(Volume volume, String about) implements Volume {
+    private record Lying(StorageVolume volume, String about) implements StorageVolume {
         @Override
         public boolean lock() throws IOException {
             return volume.lock();
@@ -282,7 +282,7 @@ class StoreCrashTest {
         }
     }
 
-    private record Unforced(Volume.File file) implements Volume.File {
+    private record Unforced(StorageVolume.File file) implements StorageVolume.File {
         @Override
         public long size() throws IOException {
             return file.size();

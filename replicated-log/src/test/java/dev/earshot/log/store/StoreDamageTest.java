@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A fault for each guard, in a store whose process died after three syncs of two pages each. */
 class StoreDamageTest {
     private static final String FIRST = "segment-0000000000000001";
-    private static final int PAGE = Block.PAGE;
+    private static final int PAGE = WalBlock.PAGE;
     private static final int LAST = 5 * PAGE;
     private static final String LOST = " has lost a block that was synced";
 
@@ -40,14 +40,14 @@ class StoreDamageTest {
 
     private List<Long> recovered() {
         try (DiskStore store = open()) {
-            return store.recover("a").stream().map(Entry::slot).toList();
+            return store.recover("a").stream().map(WalEntry::slot).toList();
         }
     }
 
     private byte[] read(String name) throws IOException {
         volume.lock();
         try (volume;
-                Volume.File file = volume.open(name)) {
+                StorageVolume.File file = volume.open(name)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
             file.read(0, bytes);
             return bytes.array();
@@ -80,7 +80,7 @@ class StoreDamageTest {
     }
 
     private static String damage(String what) {
-        return "the log store (simulated) is damaged: " + what + "; " + Advice.REPLACE;
+        return "the log store (simulated) is damaged: " + what + "; " + StoreRepairAdvice.REPLACE;
     }
 
     private void assertDamaged(String what) {
@@ -204,11 +204,11 @@ class StoreDamageTest {
 
     @Test
     void a_malformed_entry_under_a_right_checksum_is_damage() throws IOException {
-        ByteBuffer segment = ByteBuffer.wrap(read(FIRST)).put(PAGE + Block.HEAD + 15, (byte) 9);
-        int end = PAGE + Block.HEAD + segment.getInt(PAGE + 12);
+        ByteBuffer segment = ByteBuffer.wrap(read(FIRST)).put(PAGE + WalBlock.HEAD + 15, (byte) 9);
+        int end = PAGE + WalBlock.HEAD + segment.getInt(PAGE + 12);
         replace(
                 FIRST,
-                segment.putInt(PAGE, Block.checksum(segment, PAGE + 4, end)).array());
+                segment.putInt(PAGE, WalBlock.checksum(segment, PAGE + 4, end)).array());
 
         assertDamaged(FIRST + " at offset 4096 has a malformed entry (an entry is of an unknown kind)");
     }
@@ -260,7 +260,7 @@ class StoreDamageTest {
         ByteBuffer meta = ByteBuffer.wrap(read("meta")).putInt(8, 3);
         replace(
                 "meta",
-                meta.putInt(meta.limit() - 4, Block.checksum(meta, 0, meta.limit() - 4))
+                meta.putInt(meta.limit() - 4, WalBlock.checksum(meta, 0, meta.limit() - 4))
                         .array());
         replace("index", new byte[1]);
 

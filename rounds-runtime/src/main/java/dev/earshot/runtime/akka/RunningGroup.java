@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
@@ -87,7 +87,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
 
     private MemberMachine<P> member(Pid p) {
         Faults.Sender sender = faults.from(p, n);
-        Site.of(sender.site()).startsAtFirstEvent();
+        ModelContext.of(sender.site()).startsAtFirstEvent();
         return MemberMachine.builder(
                         ProcessContext.of(protocol, sender.site(), settings.policy),
                         settings.through.apply(mailboxes.from(p.index())))

@@ -80,7 +80,7 @@ public final class Client implements AutoCloseable {
     private final Contact[] contacts;
     private final Map<Long, Proposal> open = new LinkedHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Numbering numbering = new Numbering();
+    private final InstanceNumbering numbering = new InstanceNumbering();
 
     private Client(GroupConfig config, Protocol<?> protocol, Settings settings) {
         this.config = config;

@@ -24,7 +24,9 @@ public record Contact(Optional<MemberStatus> status, String trouble, boolean mis
      * @throws RefusedException if the certificate of the client is not valid
      */
     public static List<Contact> all(GroupConfig group, boolean insecure) {
-        return Answer.ofAll(group, insecure).stream().map(Answer::contact).toList();
+        return MemberStatusReply.ofAll(group, insecure).stream()
+                .map(MemberStatusReply::contact)
+                .toList();
     }
 
     static Contact lost(Exception why) {

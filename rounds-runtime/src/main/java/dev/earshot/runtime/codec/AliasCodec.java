@@ -1,11 +1,11 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Aliases;
+import dev.earshot.specs.values.StateAliases;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -23,12 +23,13 @@ public final class AliasCodec {
 
     /** Whether the states of the algorithm can hold mutable objects. */
     public static boolean isNeeded(Protocol<?> protocol) {
-        return Inside.fields(protocol, Scope.of(protocol.type())).stream().anyMatch(ValueType::isMutable);
+        return ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type())).stream()
+                .anyMatch(ValueType::isMutable);
     }
 
     /** Writes the aliases of a state whose fields have been written. */
     public static void write(@Nullable Object[] state, ByteWriter out) {
-        List<Integer> pattern = Aliases.pattern(state);
+        List<Integer> pattern = StateAliases.pattern(state);
         if (!pattern.isEmpty()) {
             out.writeNumber(pattern.size() / 2);
             pattern.forEach(out::writeNumber);
@@ -49,7 +50,7 @@ public final class AliasCodec {
             pattern.add((int) in.readNumber(0, Integer.MAX_VALUE));
         }
         try {
-            return Aliases.restored(fields, pattern);
+            return StateAliases.restored(fields, pattern);
         } catch (IllegalArgumentException e) {
             throw new MalformedException("the aliases of a state do not fit it: " + e.getMessage(), e);
         }

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.codec;
 
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
 import java.util.Arrays;
 import java.util.Map;
@@ -31,21 +31,22 @@ public final class Codec<T> {
     /** The codec of the inputs of an algorithm whose type parameter, if it has one, stands for these values. */
     public static Codec<Object> ofInputs(Protocol<?> protocol, Class<?> values) {
         return new Codec<>(ValueCodecs.of(protocol, values, false, Map.of())
-                .of(Scope.of(protocol.type(), values).input()));
+                .of(TypeResolver.of(protocol.type(), values).input()));
     }
 
     /** The codec of its results. */
     public static Codec<Object> ofOutputs(Protocol<?> protocol, Class<?> values) {
         return new Codec<>(ValueCodecs.of(protocol, values, true, Map.of())
-                .of(Scope.of(protocol.type(), values).output()));
+                .of(TypeResolver.of(protocol.type(), values).output()));
     }
 
     /** The codec of its states: the values of its fields in their order, which may be null. */
     public static Codec<Object[]> ofStates(Protocol<?> protocol, Class<?> values) {
-        Scope scope = Scope.of(protocol.type(), values);
+        TypeResolver scope = TypeResolver.of(protocol.type(), values);
         ValueCodecs codecs = ValueCodecs.of(protocol, values, true, Map.of());
-        return new Codec<>(new State(
-                Inside.fields(protocol, scope).stream().map(codecs::of).toArray(ValueCodec[]::new)));
+        return new Codec<>(new State(ProtocolStructure.fields(protocol, scope).stream()
+                .map(codecs::of)
+                .toArray(ValueCodec[]::new)));
     }
 
     private record State(ValueCodec[] fields) implements ValueCodec {

@@ -1,12 +1,12 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
-import dev.earshot.specs.values.Container;
-import dev.earshot.specs.values.Form;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CollectionForm;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.specs.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,45 +30,46 @@ final class ContainerCodec implements ValueCodec {
     private static final int HAS_NULL = 1;
     private static final int READ_ONLY = 2;
     private static final int FLAG_BITS = 2;
-    private static final List<Form> FORMS = List.of(Form.values());
+    private static final List<CollectionForm> FORMS = List.of(CollectionForm.values());
 
     private final ValueType type;
     private final ValueCodec[] elements;
     private final Forms forms;
-    private final Comparators comparators;
+    private final ComparatorRegistry comparators;
     private final boolean nulls;
     /** What is read where no form is written. */
-    private final Container implied;
+    private final CollectionTraits implied;
 
     /**
      * The codec of a type, given that of its elements, or those of its keys and values.
      *
      * @param nulls whether those can write null
      */
-    ContainerCodec(ValueType type, ValueCodec[] elements, boolean nulls, Forms forms, Comparators comparators) {
+    ContainerCodec(ValueType type, ValueCodec[] elements, boolean nulls, Forms forms, ComparatorRegistry comparators) {
         this.type = type;
         this.elements = elements;
         this.nulls = nulls;
         this.comparators = comparators;
         this.forms = type.raw() == List.class || type.raw() == Map.class ? forms : Forms.KEPT;
         if (type.raw() == Map.class) {
-            implied = new Container(Form.LINKED_HASH_MAP, forms != Forms.MUTABLE, null);
+            implied = new CollectionTraits(CollectionForm.LINKED_HASH_MAP, forms != Forms.MUTABLE, null);
         } else if (type.raw() == List.class && forms != Forms.MUTABLE) {
-            implied = new Container(Form.IMMUTABLE_LIST, false, null);
+            implied = new CollectionTraits(CollectionForm.IMMUTABLE_LIST, false, null);
         } else {
-            implied =
-                    type.kind() == Kind.ARRAY ? new Container(Form.ARRAY_LIST, false, null) : Container.defaultOf(type);
+            implied = type.kind() == ValueKind.ARRAY
+                    ? new CollectionTraits(CollectionForm.ARRAY_LIST, false, null)
+                    : CollectionTraits.defaultOf(type);
         }
     }
 
     @Override
     @SuppressWarnings({"EnumOrdinal", "NullAway"}) // the codecs of states take null
     public void write(Object value, ByteWriter out) {
-        @Nullable Object[] parts = Parts.of(value);
-        boolean isKept = (forms == Forms.KEPT || (forms == Forms.MUTABLE && nulls)) && type.kind() != Kind.ARRAY;
-        Container container = isKept ? Container.of(value) : implied;
-        boolean marked = type.content().kind() != Kind.VOID
-                && ((!nulls && Arrays.asList(parts).contains(null)) || (isKept && Container.isLenient(value)));
+        @Nullable Object[] parts = CompositeValues.of(value);
+        boolean isKept = (forms == Forms.KEPT || (forms == Forms.MUTABLE && nulls)) && type.kind() != ValueKind.ARRAY;
+        CollectionTraits container = isKept ? CollectionTraits.of(value) : implied;
+        boolean marked = type.content().kind() != ValueKind.VOID
+                && ((!nulls && Arrays.asList(parts).contains(null)) || (isKept && CollectionTraits.isLenient(value)));
         if (marked || !container.equals(implied)) {
             out.writeNumber(~(container.form().ordinal() << FLAG_BITS
                     | (container.readOnly() ? READ_ONLY : 0)
@@ -76,7 +77,8 @@ final class ContainerCodec implements ValueCodec {
             if (container.form().isSorted()) {
                 out.writeNumber(comparators
                         .number(container.comparator())
-                        .orElseThrow(() -> new ProtocolException("in a " + type + ", " + Comparators.UNNUMBERED)));
+                        .orElseThrow(
+                                () -> new ProtocolException("in a " + type + ", " + ComparatorRegistry.UNNUMBERED)));
             }
         }
         out.writeNumber(parts.length / elements.length);
@@ -94,11 +96,11 @@ final class ContainerCodec implements ValueCodec {
     public Object read(ByteReader in) {
         in.enter();
         long first = in.readNumber();
-        Container container = implied;
+        CollectionTraits container = implied;
         boolean hasForm = first < 0 && ~first >> FLAG_BITS < FORMS.size();
         if (hasForm) {
-            Form form = FORMS.get((int) ~first >> FLAG_BITS);
-            container = new Container(
+            CollectionForm form = FORMS.get((int) ~first >> FLAG_BITS);
+            container = new CollectionTraits(
                     form,
                     (~first & READ_ONLY) != 0,
                     form.isSorted()
@@ -116,8 +118,8 @@ final class ContainerCodec implements ValueCodec {
         }
         in.leave();
         try {
-            if (type.kind() == Kind.ARRAY) {
-                return Parts.make(type, parts.toArray());
+            if (type.kind() == ValueKind.ARRAY) {
+                return CompositeValues.make(type, parts.toArray());
             }
             return marked && container.form().isImmutable()
                     ? type.raw().cast(container.lenient(parts.toArray()))

@@ -2,9 +2,9 @@ package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.types.TypeResolver;
 import java.util.Map;
 
 /**
@@ -28,10 +28,11 @@ public final class MessageCodec {
      * @throws ProtocolException if a type is declared whose values cannot be written
      */
     public static MessageCodec of(Protocol<?> protocol, Class<?> values) {
-        Scope scope = Scope.of(protocol.type(), values);
+        TypeResolver scope = TypeResolver.of(protocol.type(), values);
         ValueCodecs codecs = ValueCodecs.of(protocol, values, false, Map.of());
-        ValueCodec[] rounds =
-                Inside.messages(protocol, scope).stream().map(codecs::of).toArray(ValueCodec[]::new);
+        ValueCodec[] rounds = ProtocolStructure.messages(protocol, scope).stream()
+                .map(codecs::of)
+                .toArray(ValueCodec[]::new);
         return new MessageCodec(rounds, codecs.of(scope.output()), protocol.roundOrder());
     }
 

@@ -2,7 +2,7 @@ package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +47,7 @@ public final class ReferenceCodecs<V> {
             }
         });
         hasMutable = AliasCodec.isNeeded(protocol);
-        Scope scope = Scope.of(protocol.type(), type);
+        TypeResolver scope = TypeResolver.of(protocol.type(), type);
         ValueCodecs strict = ValueCodecs.of(protocol, type, false, given);
         ValueCodecs nullable = ValueCodecs.of(protocol, type, true, given);
         messages = protocol.rounds().stream()

@@ -7,14 +7,14 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Place;
-import dev.earshot.specs.types.RecordClass;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.types.TypePath;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.specs.values.CompositeValues;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class ValueCodecs {
 
     private final ContainerCodec.Forms forms;
     /** Null for Earshot's own types, whose lists and maps have no forms and hold no null. */
-    private final Comparators comparators;
+    private final ComparatorRegistry comparators;
 
     /** For Earshot's own types. */
     ValueCodecs() {
@@ -53,7 +53,10 @@ final class ValueCodecs {
      * @param given codecs for some classes, in place of those by their declaration
      */
     private ValueCodecs(
-            boolean nulls, Map<Class<?>, ValueCodec> given, ContainerCodec.Forms forms, Comparators comparators) {
+            boolean nulls,
+            Map<Class<?>, ValueCodec> given,
+            ContainerCodec.Forms forms,
+            ComparatorRegistry comparators) {
         this.nulls = nulls;
         this.given = given;
         this.forms = forms;
@@ -70,22 +73,24 @@ final class ValueCodecs {
         if (protocol.type().getTypeParameters().length > 0
                 && !given.containsKey(values)
                 && ValueType.of(values).comparesIdentity()) {
-            throw withoutEquals(Place.of(ValueType.of(values)));
+            throw withoutEquals(TypePath.of(ValueType.of(values)));
         }
         List<Field> fields = protocol.fields().fields();
-        Scope open = Scope.of(protocol.type());
-        List<ValueType> types = Inside.fields(protocol, open);
+        TypeResolver open = TypeResolver.of(protocol.type());
+        List<ValueType> types = ProtocolStructure.fields(protocol, open);
         boolean kept = IntStream.range(0, fields.size())
                 .filter(i -> fields.get(i).getDeclaringClass() != DecidingProcess.class)
                 .anyMatch(
                         i -> (stored ? types.get(i) : ValueType.of(fields.get(i).getGenericType())).isMutable());
         ContainerCodec.Forms forms = kept
                 ? ContainerCodec.Forms.KEPT
-                : Inside.exchangesMutable(protocol) ? ContainerCodec.Forms.MUTABLE : ContainerCodec.Forms.IMMUTABLE;
-        return new ValueCodecs(stored, given, forms, Inside.comparators(protocol));
+                : ProtocolStructure.exchangesMutable(protocol)
+                        ? ContainerCodec.Forms.MUTABLE
+                        : ContainerCodec.Forms.IMMUTABLE;
+        return new ValueCodecs(stored, given, forms, ProtocolStructure.comparators(protocol));
     }
 
-    private static ProtocolException withoutEquals(Place place) {
+    private static ProtocolException withoutEquals(TypePath place) {
         return new ProtocolException(
                 "values of " + place.type() + place.where()
                         + " cannot be written as bytes, since a copy would not equal them; use a record, a List or Bytes, or override equals");
@@ -97,10 +102,10 @@ final class ValueCodecs {
      * @throws ProtocolException if its values cannot be written
      */
     ValueCodec of(ValueType type) {
-        return of(Place.of(type));
+        return of(TypePath.of(type));
     }
 
-    private ValueCodec of(Place place) {
+    private ValueCodec of(TypePath place) {
         ValueType type = place.type();
         ValueCodec known = made.get(type);
         if (known != null) {
@@ -128,7 +133,7 @@ final class ValueCodecs {
         }
     }
 
-    private ValueCodec make(Place place) {
+    private ValueCodec make(TypePath place) {
         ValueType type = place.type();
         if (given.containsKey(type.raw())) {
             return given.get(type.raw());
@@ -164,13 +169,14 @@ final class ValueCodecs {
             }
             case OPTIONAL -> new Option(parts[0]);
             case OPTIONAL_NUMBER ->
-                new Listed(new Many(parts[0]), it -> List.of(Parts.of(it)), list -> optionalNumber(type, list));
+                new Listed(
+                        new Many(parts[0]), it -> List.of(CompositeValues.of(it)), list -> optionalNumber(type, list));
             case LIST, SET, MAP, COLLECTION, ARRAY -> container(type, parts);
             case OBJECT -> {
                 if (!type.isMutable() && type.comparesIdentity()) {
                     throw withoutEquals(place);
                 }
-                yield new HelperCodec(type.raw(), parts, nulls);
+                yield new PlainObjectCodec(type.raw(), parts, nulls);
             }
             case PID_MAP ->
                 new Listed(
@@ -183,7 +189,7 @@ final class ValueCodecs {
                         ValueCodecs::words,
                         list -> PidSet.ofWords(
                                 list.stream().mapToLong(Long.class::cast).toArray()));
-            case RECORD -> new Product(RecordClass.of(type.raw()), parts, nulls);
+            case RECORD -> new Product(RecordReflection.of(type.raw()), parts, nulls);
             case SEALED -> new Sum(type.permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
             case VARIABLE ->
                 throw new ProtocolException("it is not known what values " + type + place.where() + " has");
@@ -195,17 +201,18 @@ final class ValueCodecs {
         if (comparators == null && (type.raw() == List.class || type.raw() == Map.class)) {
             return parts.length == 1 ? new Many(parts[0]) : new Pairs(parts[0], parts[1]);
         }
-        return new ContainerCodec(type, parts, nulls, forms, comparators == null ? Comparators.STANDARD : comparators);
+        return new ContainerCodec(
+                type, parts, nulls, forms, comparators == null ? ComparatorRegistry.STANDARD : comparators);
     }
 
     private static Object optionalNumber(ValueType type, List<?> numbers) {
         if (numbers.size() > 1) {
             throw new MalformedException("an option holds " + numbers.size() + " numbers");
         }
-        return Parts.make(type, numbers.toArray());
+        return CompositeValues.make(type, numbers.toArray());
     }
 
-    private static ValueCodec other(Place place) {
+    private static ValueCodec other(TypePath place) {
         if (place.type().raw() == UUID.class) {
             return JdkCodec.IDENTIFIER;
         }
@@ -406,7 +413,7 @@ final class ValueCodecs {
         }
     }
 
-    private record Product(RecordClass type, ValueCodec[] codecs, boolean nulls) implements ValueCodec {
+    private record Product(RecordReflection type, ValueCodec[] codecs, boolean nulls) implements ValueCodec {
         @Override
         public void write(Object value, ByteWriter out) {
             if (codecs.length == 0) {
@@ -436,7 +443,7 @@ final class ValueCodecs {
             in.leave();
             try {
                 return type.makeExactly(parts, (held, given) -> held != given && Content.differ(held, given));
-            } catch (RecordClass.Rejected e) {
+            } catch (RecordReflection.Rejected e) {
                 throw new MalformedException(e.getMessage(), e.getCause());
             }
         }

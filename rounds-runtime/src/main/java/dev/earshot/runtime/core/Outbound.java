@@ -1,6 +1,6 @@
 package dev.earshot.runtime.core;
 
-import dev.earshot.runtime.progress.Archive;
+import dev.earshot.runtime.progress.SentMessageArchive;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.PidSet;
 import java.util.Arrays;
@@ -88,7 +88,7 @@ final class Outbound {
     }
 
     /** Offers the archive the round that is forgotten when this one begins. */
-    void offerOldest(int newRound, Archive archive) {
+    void offerOldest(int newRound, SentMessageArchive archive) {
         int place = newRound % past.rounds.length;
         if (past.rounds[place] >= 0) {
             archive.offer(past.rounds[place], to -> sent(past.sent[place], to));
@@ -178,7 +178,7 @@ final class Outbound {
      *
      * @param archive has older rounds; may be null
      */
-    Object again(int to, int earlier, long now, long pause, Archive archive) {
+    Object again(int to, int earlier, long now, long pause, SentMessageArchive archive) {
         int place = earlier % past.rounds.length;
         boolean answered = past.answeredRound[to] == earlier && now - past.answeredAt[to] < pause;
         Object message = past.rounds[place] == earlier

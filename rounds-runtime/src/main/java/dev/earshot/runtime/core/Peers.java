@@ -1,11 +1,11 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
-import dev.earshot.runtime.progress.Positions;
+import dev.earshot.runtime.progress.PeerRounds;
 import java.util.Arrays;
 
 /** The known progress of the other processes. */
-final class Peers implements Positions {
+final class Peers implements PeerRounds {
     private static final int DONE = 1 << 31;
 
     private final int n;

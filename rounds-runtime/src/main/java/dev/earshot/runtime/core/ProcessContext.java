@@ -1,16 +1,16 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Meter;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.MessageMeter;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.runtime.policy.Synchronised;
+import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
-import dev.earshot.runtime.progress.Blocks;
-import dev.earshot.runtime.progress.Regime;
+import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.runtime.progress.TimedPhaseSchedule;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Pid;
@@ -20,7 +20,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
@@ -39,7 +39,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final MessageTypes types;
     final Timeouts timeouts;
     /** Null unless a study measures the run. */
-    final Meter meter;
+    final MessageMeter meter;
 
     final Counters counters = new Counters();
     /** How many rounds were closed, by cause and by the size of the heard-of set. */
@@ -62,7 +62,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Script script;
 
     final Sufficiency<P> sufficiency;
-    final Suspicion suspicion;
+    final SuspicionPolicy suspicion;
     /** How many rounds were closed on suspicion. */
     long hastened;
     /** The index of the coordinator that was asked for last. */
@@ -72,9 +72,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Synchroniser synchroniser;
 
     final boolean isSwift;
-    final Regime regime;
+    final ProgressRules regime;
     /** Null unless instances fall back to timed rounds. */
-    final Blocks blocks;
+    final TimedPhaseSchedule blocks;
 
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
@@ -83,7 +83,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {
         this.site = site;
-        this.meter = Site.of(site).meter();
+        this.meter = ModelContext.of(site).meter();
         this.protocol = protocol;
         this.n = n;
         this.heardOf = new long[n + 1];
@@ -97,15 +97,16 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.pristine = protocol.make();
         this.quick = (policy.ahead() + 1) * protocol.rounds().size();
         this.script = script;
-        this.synchroniser = script == null && policy.timeouts() instanceof Synchronised own
+        this.synchroniser = script == null && policy.timeouts() instanceof SynchronisedTimeouts own
                 ? Objects.requireNonNull(
-                        own.synchroniser().apply(Site.of(site).as(Site.Role.SYNCHRONISER)), "the synchroniser")
+                        own.synchroniser().apply(ModelContext.of(site).as(ModelContext.Role.SYNCHRONISER)),
+                        "the synchroniser")
                 : null;
         this.isSwift = synchroniser == null && policy.catchUp().equals(CatchUp.swift());
-        this.regime = script == null ? Regime.of(protocol, n, policy) : Regime.scripted(n);
-        this.blocks = regime.timing() == Regime.Timing.AS_FALLBACK ? Blocks.of(protocol, n) : null;
+        this.regime = script == null ? ProgressRules.of(protocol, n, policy) : ProgressRules.scripted(n);
+        this.blocks = regime.timing() == ProgressRules.Timing.AS_FALLBACK ? TimedPhaseSchedule.of(protocol, n) : null;
         this.sufficiency = new Sufficiency<>(this);
-        this.suspicion = new Suspicion(this);
+        this.suspicion = new SuspicionPolicy(this);
     }
 
     /**
@@ -125,7 +126,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> ProcessContext<P> of(
             Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
-        return of(protocol, Site.alone(0, self, n), policy, script);
+        return of(protocol, ModelContext.alone(0, self, n), policy, script);
     }
 
     /**
@@ -190,7 +191,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         } catch (Throwable thrown) {
             throw new RefusedException("the timeout policy " + policy.getClass().getName() + " threw "
                     + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown)
-                    + StaleClasses.advice(thrown)
+                    + LinkageErrorAdvice.advice(thrown)
                     + " when it was asked for the timeouts of a process");
         }
         if (timeouts == null) {

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.StepException;
 import java.util.Optional;
 
@@ -52,7 +52,7 @@ public final class ProcessFailure extends RuntimeException {
         return new ProcessFailure(
                 "the timeout policy of " + context.self + " in round " + (round + 1) + " of " + context.protocol.name()
                         + " threw " + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + StaleClasses.advice(cause),
+                        + LinkageErrorAdvice.advice(cause),
                 POLICY,
                 cause);
     }
@@ -62,7 +62,7 @@ public final class ProcessFailure extends RuntimeException {
         return new ProcessFailure(
                 "the constructor or rounds() of " + context.protocol.name() + " threw at " + context.self + " "
                         + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + StaleClasses.advice(cause),
+                        + LinkageErrorAdvice.advice(cause),
                 "constructor",
                 cause);
     }
@@ -78,7 +78,7 @@ public final class ProcessFailure extends RuntimeException {
                         + context.self
                         + " " + StepException.when(operation, round) + " threw "
                         + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + StaleClasses.advice(cause),
+                        + LinkageErrorAdvice.advice(cause),
                 operation,
                 cause);
     }

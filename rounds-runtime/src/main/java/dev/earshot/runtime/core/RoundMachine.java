@@ -1,6 +1,6 @@
 package dev.earshot.runtime.core;
 
-import dev.earshot.runtime.policy.Signal;
+import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -107,7 +107,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case START -> begin(content);
                 case RESUME -> restore((Persisted) content);
                 case PRESENT -> presence(from, round, progress);
-                case SIGNAL -> signal(from, round, progress, (Signal) content);
+                case SIGNAL -> signal(from, round, progress, (SynchroniserSignal) content);
                 case TIMED_OUT -> expire(round);
                 case SUSPECTED -> settleAnew();
                 case RECONNECTED -> resetBackoff();
@@ -136,7 +136,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         if (!isFromOther(from)) {
             return;
         }
-        if (payload instanceof Signal) {
+        if (payload instanceof SynchroniserSignal) {
             at(time);
             if (progress == SenderStatus.WORKING || !markDone(from)) {
                 on(Trigger.SIGNAL, from, round, progress, payload);

@@ -1,11 +1,11 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
-import dev.earshot.runtime.policy.Signal;
 import dev.earshot.runtime.policy.Synchroniser;
-import dev.earshot.runtime.progress.Archive;
-import dev.earshot.runtime.progress.Pace;
-import dev.earshot.runtime.progress.Regime;
+import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.runtime.progress.ProgressState;
+import dev.earshot.runtime.progress.SentMessageArchive;
 import dev.earshot.runtime.progress.SwiftPacer;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
@@ -62,10 +62,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private int running = NONE;
 
     /** Null without a synchroniser. The default one is made when the process first lags, as it agrees with the rest before. */
-    private Pacing pacing;
+    private SynchroniserAdapter pacing;
 
     /** Null until a rule of progress may apply. */
-    private Pace pace;
+    private ProgressState pace;
     /** The timeout of the first round that had to wait; 0 until then. */
     private long firstTimeout;
     /** Whether another process has fallen back. */
@@ -189,17 +189,17 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         startedAt = now;
         noteSuspects();
         if (context.synchroniser != null) {
-            pacing = new Pacing(this, context.synchroniser);
+            pacing = new SynchroniserAdapter(this, context.synchroniser);
         }
-        if (context.regime.timing() == Regime.Timing.ALWAYS) {
+        if (context.regime.timing() == ProgressRules.Timing.ALWAYS) {
             pace();
         }
     }
 
     /** Makes it if there is none yet. */
-    Pace pace() {
+    ProgressState pace() {
         if (pace == null) {
-            pace = new Pace(
+            pace = new ProgressState(
                     context.regime, context.blocks, order, context.policy, others, context.self.index(), waits(), now);
         }
         return pace;
@@ -214,7 +214,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private boolean hasTakenTooLong() {
-        return Pace.hasTakenTooLong(now - startedAt, firstTimeout);
+        return ProgressState.hasTakenTooLong(now - startedAt, firstTimeout);
     }
 
     void begin(Object input) {
@@ -286,7 +286,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         settle();
     }
 
-    void signal(int from, int round, SenderStatus progress, Signal signal) {
+    void signal(int from, int round, SenderStatus progress, SynchroniserSignal signal) {
         others.isIn(from, round);
         others.raiseTarget(round);
         wake(progress, round);
@@ -364,7 +364,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The timer set for the round ran out. */
     void expire(int round) {
-        if (pacing != null && pacing.timer != Pacing.NEVER) {
+        if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
             now = Math.max(now, pacing.timer);
             pacing.wake();
             settle();
@@ -525,7 +525,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void send(boolean toOthers) {
         int round = current;
-        Archive archive = pace == null ? null : pace.archive();
+        SentMessageArchive archive = pace == null ? null : pace.archive();
         if (archive != null) {
             outbound.offerOldest(round, archive);
         }
@@ -588,7 +588,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
     private void setAlarm() {
         if (pacing != null && status == Status.RUNNING && !isTimed()) {
-            long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : Pacing.NEVER;
+            long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : SynchroniserAdapter.NEVER;
             if (wanted != pacing.timer) {
                 pacing.timer = wanted;
                 effects.setTimer(current, Math.max(1, Math.min(wanted, deadline) - now));
@@ -642,7 +642,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private Cause reasonWithoutEnough(boolean lags) {
         if (lags && pacing == null && context.isSwift) {
-            pacing = new Pacing(this, SwiftPacer::new);
+            pacing = new SynchroniserAdapter(this, SwiftPacer::new);
         }
         boolean closes = pacing == null ? lags || expired : pacing.closes(false);
         return !closes ? null : lags ? Cause.CATCH_UP : Cause.TIMEOUT;
@@ -651,7 +651,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Whether the round may close since it waits only for suspected processes. */
     private boolean waitsInVain() {
         PidSet suspected = effects.suspected();
-        Suspicion suspicion = context.suspicion;
+        SuspicionPolicy suspicion = context.suspicion;
         if (!suspicion.applies(suspected) || current >= suspicion.horizon || afterwards.isQuiet()) {
             return false;
         }
@@ -713,7 +713,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void arm() {
         armed = true;
         if (pacing != null) {
-            pacing.timer = Pacing.NEVER;
+            pacing.timer = SynchroniserAdapter.NEVER;
         }
         timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
         if (context.meter != null) {

@@ -110,7 +110,7 @@ public interface Delay {
 
     /** A delay that may have state: each link of each run gets its own from the maker. Only {@link Faults} can draw from the result. */
     static Delay perLink(Function<Context, Delay> maker) {
-        return new PerLink(maker);
+        return new PerLinkDelay(maker);
     }
 
     private static void requireNormal(Duration mean, Duration deviation) {

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.faults;
 
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Meter;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.MessageMeter;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
@@ -187,8 +187,8 @@ public final class Faults {
      * @hidden
      */
     @Internal
-    public Faults metered(Meter meter) {
-        ofRun.put(Meter.class, meter);
+    public Faults metered(MessageMeter meter) {
+        ofRun.put(MessageMeter.class, meter);
         return this;
     }
 
@@ -218,11 +218,11 @@ public final class Faults {
         private final double rate;
         private final long computing;
         private final long skew;
-        private final Site site;
+        private final ModelContext site;
         private final LinkModels<Delay> delays;
         private final LinkModels<MessageLoss> losses;
         /** Null unless the faults are aligned. */
-        private final Alignment alignment;
+        private final CommonRandomNumbers alignment;
 
         private SplittableRandom random;
         /** By receiver: whether the link is bad, until when it is taken up, and when the last message arrives. */
@@ -238,11 +238,11 @@ public final class Faults {
             this.rate = clocks.rate(from);
             this.computing = clocks.computing(from);
             this.skew = clocks.skew(from);
-            this.site = new Site(faults.ofRun, faults.seed, Pid.of(from), n, rate);
-            this.delays = new LinkModels<>(site.as(Site.Role.DELAY));
-            this.losses = new LinkModels<>(site.as(Site.Role.LOSS));
+            this.site = new ModelContext(faults.ofRun, faults.seed, Pid.of(from), n, rate);
+            this.delays = new LinkModels<>(site.as(ModelContext.Role.DELAY));
+            this.losses = new LinkModels<>(site.as(ModelContext.Role.LOSS));
             this.random = new SplittableRandom(faults.seed * 31 + from);
-            this.alignment = faults.aligned ? new Alignment(faults.seed, from) : null;
+            this.alignment = faults.aligned ? new CommonRandomNumbers(faults.seed, from) : null;
             this.bad = new boolean[n];
             this.takenUp = new long[n];
             this.last = new long[n];
@@ -318,7 +318,7 @@ public final class Faults {
 
         private long delay(Links links, int to, long now) {
             Delay delay = links.between(from, to);
-            while (delay instanceof PerLink each) {
+            while (delay instanceof PerLinkDelay each) {
                 delay = delays.of(each.maker(), to, now);
             }
             return delay.nanos(forDelay());

@@ -2,7 +2,7 @@ package dev.earshot.runtime.faults;
 
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
@@ -23,7 +23,7 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
     /** Checks the probability. */
     public Lies {
         Probability.check("lying", probability);
-        messages = Attachment.copyOf(messages);
+        messages = RecordAttachment.copyOf(messages);
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.faults;
 
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.NullMarked;
 final class LinkModels<T> {
     private record Key(Object maker, int to) {}
 
-    private final Site site;
+    private final ModelContext site;
     private final Map<Key, T> made = new HashMap<>();
 
-    LinkModels(Site site) {
+    LinkModels(ModelContext site) {
         this.site = site;
     }
 

@@ -36,8 +36,8 @@ public final class Identity {
 
     private Identity(Map<String, String> entries) {
         this.entries = Collections.unmodifiableMap(entries);
-        this.revision = number(entries, Keys.REVISION);
-        this.compatibleFrom = number(entries, Keys.COMPATIBLE_FROM);
+        this.revision = number(entries, IdentityKeys.REVISION);
+        this.compatibleFrom = number(entries, IdentityKeys.COMPATIBLE_FROM);
         ByteWriter out = new ByteWriter();
         out.writeNumber(entries.size());
         entries.forEach((key, value) -> {
@@ -57,30 +57,33 @@ public final class Identity {
         // these refuse the types that have no shape
         MessageCodec.of(protocol, values);
         Codec.ofInputs(protocol, values);
-        Map<String, String> entries = OwnerText.entries(OwnerText.of(group, n, groups, protocol, values));
+        Map<String, String> entries =
+                LegacyIdentityText.entries(LegacyIdentityText.of(group, n, groups, protocol, values));
         Revision declared = protocol.type().getAnnotation(Revision.class);
         if (declared != null) {
             declare(declared, protocol.type(), entries);
         }
-        FrozenRun.Types types = FrozenRun.Types.of(protocol, values);
+        BehaviourRun.Types types = BehaviourRun.Types.of(protocol, values);
         List<String> names = protocol.fields().names();
         entries.put(
-                Keys.STATE,
-                Shapes.joined(IntStream.range(0, names.size())
+                IdentityKeys.STATE,
+                TypeLayouts.joined(IntStream.range(0, names.size())
                         .mapToObj(i -> names.get(i) + ": "
-                                + Shapes.stored(types.fields().get(i)))));
+                                + TypeLayouts.stored(types.fields().get(i)))));
         entries.put(
-                Keys.MESSAGES,
-                Shapes.joined(IntStream.range(0, types.messages().size())
-                        .mapToObj(i -> (i < protocol.roundOrder().opening() ? Shapes.ONCE : "")
-                                + Shapes.sent(types.messages().get(i)))));
-        entries.put(Keys.INPUT, Shapes.joined(Stream.of(Shapes.sent(types.input()))));
-        entries.put(Keys.RESULT, Shapes.joined(Stream.of(Shapes.stored(types.output()))));
-        SealedTypes.name(protocol, values, entries);
-        entries.put(Keys.ROUNDS, Shapes.joined(protocol.rounds().stream().map(Class::getSimpleName)));
+                IdentityKeys.MESSAGES,
+                TypeLayouts.joined(IntStream.range(0, types.messages().size())
+                        .mapToObj(i -> (i < protocol.roundOrder().opening() ? TypeLayouts.ONCE : "")
+                                + TypeLayouts.sent(types.messages().get(i)))));
+        entries.put(IdentityKeys.INPUT, TypeLayouts.joined(Stream.of(TypeLayouts.sent(types.input()))));
+        entries.put(IdentityKeys.RESULT, TypeLayouts.joined(Stream.of(TypeLayouts.stored(types.output()))));
+        SealedCaseOrder.name(protocol, values, entries);
+        entries.put(
+                IdentityKeys.ROUNDS,
+                TypeLayouts.joined(protocol.rounds().stream().map(Class::getSimpleName)));
         Map.Entry<String, String> behaviour = declared == null || declared.compareBehaviour()
-                ? Behaviour.of(protocol, n, values, Duration.ofSeconds(Behaviour.PATIENCE_SECONDS))
-                : Behaviour.unknown("its @Revision says so");
+                ? BehaviourHash.of(protocol, n, values, Duration.ofSeconds(BehaviourHash.PATIENCE_SECONDS))
+                : BehaviourHash.unknown("its @Revision says so");
         entries.put(behaviour.getKey(), behaviour.getValue());
         return new Identity(entries);
     }
@@ -92,8 +95,8 @@ public final class Identity {
                     + ", compatibleFrom = " + from + "); revisions are counted from 0, and compatibleFrom names an"
                     + " earlier one");
         }
-        entries.put(Keys.REVISION, Integer.toString(declared.value()));
-        entries.put(Keys.COMPATIBLE_FROM, Integer.toString(from));
+        entries.put(IdentityKeys.REVISION, Integer.toString(declared.value()));
+        entries.put(IdentityKeys.COMPATIBLE_FROM, Integer.toString(from));
     }
 
     /**
@@ -106,7 +109,7 @@ public final class Identity {
         if (text.length() > LARGEST) {
             throw tooLarge(text.length());
         }
-        return new Identity(OwnerText.entries(text));
+        return new Identity(LegacyIdentityText.entries(text));
     }
 
     /**
@@ -123,7 +126,7 @@ public final class Identity {
         for (int left = in.readLength(); left > 0; left--) {
             entries.put(TEXT.read(in), TEXT.read(in));
         }
-        for (String key : Keys.REQUIRED) {
+        for (String key : IdentityKeys.REQUIRED) {
             if (!entries.containsKey(key)) {
                 throw new MalformedException("its identity has no entry '" + key + "'");
             }
@@ -141,7 +144,7 @@ public final class Identity {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw new MalformedException(
-                    "its identity has the " + key + " '" + Differences.shown(text) + "', which is no number");
+                    "its identity has the " + key + " '" + IdentityDiff.shown(text) + "', which is no number");
         }
     }
 
@@ -157,7 +160,7 @@ public final class Identity {
 
     /** The text that members and clients of wire 1 expect, character for character. */
     public String text() {
-        return get(Keys.TEXT);
+        return get(IdentityKeys.TEXT);
     }
 
     /**
@@ -174,7 +177,7 @@ public final class Identity {
             return this;
         }
         Map<String, String> inherited = new LinkedHashMap<>(entries);
-        inherited.put(Keys.TEXT, stored.text());
+        inherited.put(IdentityKeys.TEXT, stored.text());
         return new Identity(inherited);
     }
 
@@ -183,12 +186,12 @@ public final class Identity {
      * other "there". The verdict is the same from both sides.
      */
     public Optional<String> difference(Identity other) {
-        return Differences.first(this, other);
+        return IdentityDiff.first(this, other);
     }
 
     /** What an operator may want to know of another identity that has no {@linkplain #difference difference}. */
     public Optional<String> note(Identity other) {
-        return Differences.note(this, other);
+        return IdentityDiff.note(this, other);
     }
 
     /**
@@ -196,7 +199,7 @@ public final class Identity {
      * cannot be decoded, the cause may be another shape, and not damage.
      */
     public boolean isComplete() {
-        return has(Keys.STATE);
+        return has(IdentityKeys.STATE);
     }
 
     int revision() {
@@ -231,10 +234,11 @@ public final class Identity {
     /** Names and parameters, as in {@code 'votes' (n=3, LastVoting<String>, revision 2)}. */
     @Override
     public String toString() {
-        return Differences.shown("'" + get(Keys.GROUP) + "' (n=" + get(Keys.N)
-                + (get(Keys.GROUPS).equals("1") ? "" : ", groups=" + get(Keys.GROUPS)) + ", " + get(Keys.ALGORITHM)
-                + (get(Keys.VALUES).isEmpty() ? "" : "<" + get(Keys.VALUES) + ">")
-                + (get(Keys.PARAMETERS).isEmpty() ? "" : " {" + get(Keys.PARAMETERS) + "}")
+        return IdentityDiff.shown("'" + get(IdentityKeys.GROUP) + "' (n=" + get(IdentityKeys.N)
+                + (get(IdentityKeys.GROUPS).equals("1") ? "" : ", groups=" + get(IdentityKeys.GROUPS)) + ", "
+                + get(IdentityKeys.ALGORITHM)
+                + (get(IdentityKeys.VALUES).isEmpty() ? "" : "<" + get(IdentityKeys.VALUES) + ">")
+                + (get(IdentityKeys.PARAMETERS).isEmpty() ? "" : " {" + get(IdentityKeys.PARAMETERS) + "}")
                 + (revision == 0 ? "" : ", revision " + revision) + ")");
     }
 }

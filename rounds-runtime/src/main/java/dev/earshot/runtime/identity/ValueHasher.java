@@ -3,12 +3,12 @@ package dev.earshot.runtime.identity;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.ObjectClass;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.specs.values.ContentOrder;
-import dev.earshot.specs.values.Parts;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hashes values by their content, and counts the work of a run. It calls no {@code hashCode} or {@code toString} of an
- * author, and sees no name. Frozen, like all of {@link Behaviour}.
+ * author, and sees no name. Frozen, like all of {@link BehaviourHash}.
  */
 final class ValueHasher {
     private static final int DEEPEST = 100;
@@ -58,33 +58,38 @@ final class ValueHasher {
             case PID -> ((Pid) value).index();
             case PID_SET -> processes((PidSet) value);
             case ENUM -> ((Enum<?>) value).ordinal();
-            case OPTIONAL -> Dice.mix(1, of(type.content(), ((Optional<?>) value).orElse(null), depth + 1));
+            case OPTIONAL -> SplitMix64.mix(1, of(type.content(), ((Optional<?>) value).orElse(null), depth + 1));
             case PID_MAP -> list(type.content(), ((PidMap<?>) value).values(), depth);
             case LIST -> list(type.content(), (List<?>) value, depth);
             case MAP -> map(type.arguments(), (Map<?, ?>) value, depth);
-            case OPTIONAL_NUMBER, COLLECTION, ARRAY -> list(type.content(), Arrays.asList(Parts.of(value)), depth);
-            case SET -> list(type.content(), Arrays.asList(ContentOrder.sorted(Parts.of(value), false)), depth);
+            case OPTIONAL_NUMBER, COLLECTION, ARRAY ->
+                list(type.content(), Arrays.asList(CompositeValues.of(value)), depth);
+            case SET ->
+                list(type.content(), Arrays.asList(ContentOrder.sorted(CompositeValues.of(value), false)), depth);
             case RECORD, OBJECT -> record(type, value, depth);
             case SEALED -> alternative(type, value, depth);
             // a UUID or an Instant that is no input counts as 0, as members of earlier releases expect
             case VARIABLE, OTHER ->
-                Textual.isSample(value)
+                StringLikeType.isSample(value)
                         ? text(value.toString())
-                        : isOpaque(Kind.of(value.getClass()))
+                        : isOpaque(ValueKind.of(value.getClass()))
                                 ? 0
                                 : of(ValueType.of(value.getClass()), value, depth + 1);
         };
     }
 
     /** Values of these kinds count only where their type is declared. */
-    private static boolean isOpaque(Kind kind) {
-        return kind == Kind.OTHER || kind == Kind.OBJECT || kind == Kind.OPTIONAL_NUMBER || kind.isContainer();
+    private static boolean isOpaque(ValueKind kind) {
+        return kind == ValueKind.OTHER
+                || kind == ValueKind.OBJECT
+                || kind == ValueKind.OPTIONAL_NUMBER
+                || kind.isContainer();
     }
 
     private long text(String text) {
         long hash = text.length();
         for (int i = 0; i < text.length(); i++) {
-            hash = Dice.mix(hash, text.charAt(i));
+            hash = SplitMix64.mix(hash, text.charAt(i));
         }
         budget -= text.length();
         return hash;
@@ -93,7 +98,7 @@ final class ValueHasher {
     private long processes(PidSet set) {
         long hash = 0;
         for (Pid member : set) {
-            hash = Dice.mix(hash, member.index());
+            hash = SplitMix64.mix(hash, member.index());
             budget--;
         }
         return hash;
@@ -102,7 +107,7 @@ final class ValueHasher {
     private long list(ValueType type, List<?> elements, int depth) {
         long hash = elements.size();
         for (Object element : elements) {
-            hash = Dice.mix(hash, of(type, element, depth + 1));
+            hash = SplitMix64.mix(hash, of(type, element, depth + 1));
         }
         return hash;
     }
@@ -111,8 +116,8 @@ final class ValueHasher {
     private long map(List<ValueType> types, Map<?, ?> map, int depth) {
         long hash = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            long key = Dice.mix(0, of(types.get(0), entry.getKey(), depth + 1));
-            hash += Dice.mix(key, of(types.get(1), entry.getValue(), depth + 1));
+            long key = SplitMix64.mix(0, of(types.get(0), entry.getKey(), depth + 1));
+            hash += SplitMix64.mix(key, of(types.get(1), entry.getValue(), depth + 1));
         }
         return isExhausted() ? 0 : hash;
     }
@@ -120,12 +125,12 @@ final class ValueHasher {
     private long record(ValueType type, Object value, int depth) {
         @Nullable
         Object[] parts = value instanceof Record
-                ? Parts.of(value)
-                : ObjectClass.of(type.raw()).parts(value);
+                ? CompositeValues.of(value)
+                : ObjectReflection.of(type.raw()).parts(value);
         List<ValueType.Component> components = type.components();
         long hash = 1;
         for (int i = 0; i < components.size(); i++) {
-            hash = Dice.mix(hash, of(components.get(i).type(), parts[i], depth + 1));
+            hash = SplitMix64.mix(hash, of(components.get(i).type(), parts[i], depth + 1));
         }
         return hash;
     }
@@ -134,7 +139,7 @@ final class ValueHasher {
         List<ValueType> permitted = cases.computeIfAbsent(type, ValueType::permitted);
         for (int i = 0; i < permitted.size(); i++) {
             if (permitted.get(i).raw().isInstance(value)) {
-                return Dice.mix(Dice.mix(0, i), of(permitted.get(i), value, depth + 1));
+                return SplitMix64.mix(SplitMix64.mix(0, i), of(permitted.get(i), value, depth + 1));
             }
         }
         return 0;

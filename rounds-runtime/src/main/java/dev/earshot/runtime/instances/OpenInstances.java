@@ -15,38 +15,38 @@ import org.jspecify.annotations.Nullable;
  * many in reserve.
  */
 public final class OpenInstances<P extends RoundProcess<?, ?>> {
-    private static final Comparator<Name> IN_ORDER =
-            Comparator.comparingLong(Name::instance).thenComparingInt(Name::group);
+    private static final Comparator<InstanceId> IN_ORDER =
+            Comparator.comparingLong(InstanceId::instance).thenComparingInt(InstanceId::group);
 
     /** A deserted instance gives way to a new one after this many nanoseconds. */
     private static final long HOPE = 2_000_000_000;
 
-    private final Map<Name, Undecided<P>> undecided = new LinkedHashMap<>();
+    private final Map<InstanceId, UndecidedInstance<P>> undecided = new LinkedHashMap<>();
     private final int most;
-    private final Quotas quotas;
-    private final Orphans orphans;
+    private final PeerQuotas quotas;
+    private final OrphanedInstances orphans;
     private final IntFunction<MemberMachine<P>> machines;
     private long lastCleared;
     private long lastEvicted;
 
     /** Null until it is computed. */
-    private @Nullable Name lowest;
+    private @Nullable InstanceId lowest;
 
-    public OpenInstances(int n, int most, Orphans orphans, IntFunction<MemberMachine<P>> machines, long now) {
+    public OpenInstances(int n, int most, OrphanedInstances orphans, IntFunction<MemberMachine<P>> machines, long now) {
         this.most = most;
-        this.quotas = new Quotas(n, most / 2);
+        this.quotas = new PeerQuotas(n, most / 2);
         this.orphans = orphans;
         this.machines = machines;
         this.lastCleared = now;
         this.lastEvicted = now;
     }
 
-    public @Nullable Undecided<P> get(Name name) {
+    public @Nullable UndecidedInstance<P> get(InstanceId name) {
         return undecided.get(name);
     }
 
     /** The oldest first. */
-    public Collection<Undecided<P>> values() {
+    public Collection<UndecidedInstance<P>> values() {
         return undecided.values();
     }
 
@@ -54,14 +54,14 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
         return undecided.size();
     }
 
-    public void add(Undecided<P> it) {
+    public void add(UndecidedInstance<P> it) {
         quotas.opened(it.origin, it.name.instance());
         undecided.put(it.name, it);
         lowest = null;
     }
 
     /** Returns whether the instance was open. */
-    public boolean remove(Undecided<P> it) {
+    public boolean remove(UndecidedInstance<P> it) {
         quotas.closed(it.origin);
         orphans.remove(it.name);
         lowest = null;
@@ -78,7 +78,7 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
      * And an instance below all of its own gets a place of the reserve: members that are full of different instances
      * then meet in the lowest. If the reserve is full too, the highest instance gives way to a later try.
      */
-    public boolean hasRoom(Name name, boolean admitted, long now) {
+    public boolean hasRoom(InstanceId name, boolean admitted, long now) {
         if (undecided.size() < most) {
             return true;
         }
@@ -87,7 +87,7 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
         }
         if (now - lastCleared > HOPE) {
             lastCleared = now;
-            for (Undecided<P> it : undecided.values()) {
+            for (UndecidedInstance<P> it : undecided.values()) {
                 MemberMachine<P> machine = machines.apply(it.name.group());
                 if (now - it.since > HOPE
                         && (machine.isDeserted(it.name.instance()) || orphans.isHopeless(it.name, now))) {
@@ -109,7 +109,7 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     }
 
     private void evictHighest(long now) {
-        Undecided<P> highest = Collections.max(values(), Comparator.comparing(it -> it.name, IN_ORDER));
+        UndecidedInstance<P> highest = Collections.max(values(), Comparator.comparing(it -> it.name, IN_ORDER));
         lastEvicted = now;
         if (now - highest.since > HOPE) {
             machines.apply(highest.name.group()).abandon(highest.name.instance());

@@ -18,13 +18,13 @@ public final class SharedInputs {
     private static final long REPEAT_NANOS = 500_000_000;
     private static final int MOST_REPEATS = 256;
 
-    private record Offer(Name name, Object input, PidSet lacking, long sent) {}
+    private record Offer(InstanceId name, Object input, PidSet lacking, long sent) {}
 
     private final PidSet peers;
     private final BiConsumer<Integer, Frame.Part> outbox;
 
     /** The offer that was sent longest ago comes first. */
-    private final Map<Name, Offer> offers = new LinkedHashMap<>();
+    private final Map<InstanceId, Offer> offers = new LinkedHashMap<>();
 
     public SharedInputs(PidSet peers, BiConsumer<Integer, Frame.Part> outbox) {
         this.peers = peers;
@@ -32,7 +32,7 @@ public final class SharedInputs {
     }
 
     /** Keeps the first input of an instance. It is sent at once, or else with the repetitions. */
-    public void offer(Name name, Object input, boolean atOnce, long now) {
+    public void offer(InstanceId name, Object input, boolean atOnce, long now) {
         Offer offer = new Offer(name, input, peers, now);
         if (!peers.isEmpty() && offers.putIfAbsent(name, offer) == null && atOnce) {
             send(offer, PidSet.empty());
@@ -51,7 +51,7 @@ public final class SharedInputs {
     }
 
     public void taken(int peer, int group, long instance) {
-        Offer offer = offers.isEmpty() ? null : offers.get(new Name(group, instance));
+        Offer offer = offers.isEmpty() ? null : offers.get(new InstanceId(group, instance));
         if (offer != null && offer.lacking().contains(peer)) {
             PidSet lacking = offer.lacking().without(Pid.of(peer));
             offers.put(offer.name(), new Offer(offer.name(), offer.input(), lacking, offer.sent()));
@@ -61,7 +61,7 @@ public final class SharedInputs {
         }
     }
 
-    public void withdraw(Name name) {
+    public void withdraw(InstanceId name) {
         offers.remove(name);
     }
 

@@ -49,7 +49,7 @@ public final class FileDisk implements Disk {
         lock();
         return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.empty()
-                : Optional.of(JournalBytes.read(file));
+                : Optional.of(JournalFileReader.read(file));
     }
 
     private Path existing() {

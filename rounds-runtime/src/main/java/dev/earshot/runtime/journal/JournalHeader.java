@@ -5,7 +5,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.runtime.identity.Release;
+import dev.earshot.runtime.identity.ReleaseVersion;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +24,7 @@ record JournalHeader(int format, String release, int process, Identity identity)
     private static final Codec<String> TEXT = Codec.of(String.class);
 
     static JournalHeader of(int format, int process, Identity identity) {
-        return new JournalHeader(format, Release.OWN, process, identity);
+        return new JournalHeader(format, ReleaseVersion.OWN, process, identity);
     }
 
     /**

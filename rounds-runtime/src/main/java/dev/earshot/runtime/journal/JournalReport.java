@@ -86,8 +86,8 @@ public final class JournalReport {
     public static JournalReport of(Path file, Function<Identity, Optional<JournalCodecs>> classes) {
         JournalReport report = new JournalReport(classes);
         try {
-            JournalBytes.checkBeginning(file);
-            report.read(JournalBytes.read(file));
+            JournalFileReader.checkBeginning(file);
+            report.read(JournalFileReader.read(file));
         } catch (UnreadableException e) {
             report.refuse(e);
         } catch (IOException e) {

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.journal;
 
 import static dev.earshot.runtime.journal.Disk.SECTOR;
-import static dev.earshot.runtime.journal.Sectors.BLOCK;
-import static dev.earshot.runtime.journal.Sectors.FORMAT;
+import static dev.earshot.runtime.journal.SectorLayout.BLOCK;
+import static dev.earshot.runtime.journal.SectorLayout.FORMAT;
 
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -38,13 +38,13 @@ final class SectorLog {
 
     /** Keeps the record; or, where there is no room, the checkpoint, which stands for it and for all before. */
     void append(byte[] record, Supplier<byte[]> checkpoint) throws IOException {
-        long room = Sectors.room(FORMAT, record.length);
+        long room = SectorLayout.room(FORMAT, record.length);
         if (room > size - end) {
             replace(checkpoint.get());
             return;
         }
         byte[] blocks = new byte[(int) room];
-        Sectors.put(record, end, size, identity, blocks);
+        SectorLayout.put(record, end, size, identity, blocks);
         disk.write(end, blocks);
         end += blocks.length;
     }
@@ -54,14 +54,14 @@ final class SectorLog {
             throw new IOException("the states of live instances take " + checkpoint.length + " bytes, and "
                     + LARGEST_CHECKPOINT + " fit");
         }
-        int room = (int) Sectors.room(FORMAT, checkpoint.length);
+        int room = (int) SectorLayout.room(FORMAT, checkpoint.length);
         size = (int) Math.min(LARGEST_FILE, Math.max(3L * room, Math.min(usual, 4L * size)));
         CRC32C sum = new CRC32C();
         sum.update(checkpoint);
         identity = (int) sum.getValue();
         byte[] file = new byte[size];
-        Sectors.put(checkpoint, 0, size, identity, file);
-        byte[] filler = Sectors.filler(size, identity);
+        SectorLayout.put(checkpoint, 0, size, identity, file);
+        byte[] filler = SectorLayout.filler(size, identity);
         for (int at = room; at < size; at += SECTOR) {
             System.arraycopy(filler, 0, file, at, SECTOR);
         }

@@ -1,14 +1,14 @@
 package dev.earshot.runtime.journal;
 
 import static dev.earshot.runtime.journal.Disk.SECTOR;
-import static dev.earshot.runtime.journal.Sectors.BLOCK;
-import static dev.earshot.runtime.journal.Sectors.FILE;
-import static dev.earshot.runtime.journal.Sectors.FILE_SIZE;
-import static dev.earshot.runtime.journal.Sectors.HEADER;
-import static dev.earshot.runtime.journal.Sectors.LENGTH;
-import static dev.earshot.runtime.journal.Sectors.OFFSET;
-import static dev.earshot.runtime.journal.Sectors.PAYLOAD;
-import static dev.earshot.runtime.journal.Sectors.START;
+import static dev.earshot.runtime.journal.SectorLayout.BLOCK;
+import static dev.earshot.runtime.journal.SectorLayout.FILE;
+import static dev.earshot.runtime.journal.SectorLayout.FILE_SIZE;
+import static dev.earshot.runtime.journal.SectorLayout.HEADER;
+import static dev.earshot.runtime.journal.SectorLayout.LENGTH;
+import static dev.earshot.runtime.journal.SectorLayout.OFFSET;
+import static dev.earshot.runtime.journal.SectorLayout.PAYLOAD;
+import static dev.earshot.runtime.journal.SectorLayout.START;
 import static dev.earshot.runtime.journal.UnreadableException.damaged;
 
 import dev.earshot.runtime.codec.ByteReader;
@@ -59,7 +59,7 @@ final class SectorScan {
         this.file = file;
         this.view = ByteBuffer.wrap(file);
         this.format = checkBeginning(file, file.length);
-        this.unused = format == 1 ? ZEROS : Sectors.filler(file.length, view.getInt(FILE));
+        this.unused = format == 1 ? ZEROS : SectorLayout.filler(file.length, view.getInt(FILE));
     }
 
     /** The format of a file of this size that begins with these bytes, of which one sector suffices. */
@@ -69,10 +69,10 @@ final class SectorScan {
         }
         ByteBuffer first = ByteBuffer.wrap(bytes);
         int format = bytes[HEADER] & 0xff;
-        if (first.getInt(0) != Sectors.checksum(bytes, 0) || first.getInt(OFFSET) != 0 || format == 0) {
+        if (first.getInt(0) != SectorLayout.checksum(bytes, 0) || first.getInt(OFFSET) != 0 || format == 0) {
             throw damaged(0, CHECKSUM);
         }
-        if (format > Sectors.FORMAT) {
+        if (format > SectorLayout.FORMAT) {
             throw UnreadableException.ofLaterFormat(format, release(bytes));
         }
         int had = first.getInt(FILE_SIZE);
@@ -122,7 +122,7 @@ final class SectorScan {
         if (holds(file, at, unused)) {
             return false;
         }
-        if (view.getInt(at) != Sectors.checksum(file, at)) {
+        if (view.getInt(at) != SectorLayout.checksum(file, at)) {
             if (format == 1) {
                 throw damaged(at, CHECKSUM);
             }
@@ -158,7 +158,7 @@ final class SectorScan {
         if (lastGarbled >= tailOffset + (sound.isEmpty() ? BLOCK : room())) {
             throw damaged(firstGarbled, CHECKSUM);
         }
-        int data = Sectors.dataSectors(length);
+        int data = SectorLayout.dataSectors(length);
         int missing = data - sound.get(0, data).cardinality();
         boolean recoverable = missing == 0 || (missing == 1 && sound.nextSetBit(data) >= 0);
         tail = recoverable ? Tail.REBUILT : Tail.DROPPED;
@@ -169,7 +169,7 @@ final class SectorScan {
     }
 
     private long room() {
-        return Sectors.room(format, length);
+        return SectorLayout.room(format, length);
     }
 
     private byte[] record() {
@@ -188,8 +188,8 @@ final class SectorScan {
     /** The one data sector that is not sound: the sum of the others and of a parity sector. */
     private byte[] rebuilt() {
         ByteBuffer sum = ByteBuffer.allocate(SECTOR);
-        int parity = sound.nextSetBit(Sectors.dataSectors(length));
-        sound.get(0, parity + 1).stream().forEach(sector -> Sectors.xor(view, start + sector * SECTOR, sum, 0));
+        int parity = sound.nextSetBit(SectorLayout.dataSectors(length));
+        sound.get(0, parity + 1).stream().forEach(sector -> SectorLayout.xor(view, start + sector * SECTOR, sum, 0));
         return sum.array();
     }
 

@@ -27,7 +27,7 @@ final class UnreadableException extends RuntimeException {
         return new UnreadableException(
                 -1,
                 "has format " + format + ", written by Earshot " + release + ", and this Earshot reads formats 1 to "
-                        + Sectors.FORMAT + "; keep the journal, and use that release or a later one");
+                        + SectorLayout.FORMAT + "; keep the journal, and use that release or a later one");
     }
 
     static UnreadableException ofOtherCode(String owner, int offset, String how) {

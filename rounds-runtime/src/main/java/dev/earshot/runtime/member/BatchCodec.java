@@ -5,7 +5,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
-import dev.earshot.runtime.policy.Signal;
+import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.specs.api.Internal;
 
 /**
@@ -46,7 +46,7 @@ public final class BatchCodec {
             }
             if (kind == Batch.TOLD) {
                 messages.writeOutput(batch.payloads[i], out);
-            } else if (batch.payloads[i] instanceof Signal signal) {
+            } else if (batch.payloads[i] instanceof SynchroniserSignal signal) {
                 hasSignal = true;
                 out.writeByte(SIGNALS);
                 out.writeNumber(signal.value());
@@ -89,7 +89,7 @@ public final class BatchCodec {
             } else if (kind < Batch.PRESENT) {
                 payload = switch (in.readChoice(form)) {
                     case 0 -> NullMessage.SENT;
-                    case SIGNALS -> new Signal(in.readNumber());
+                    case SIGNALS -> new SynchroniserSignal(in.readNumber());
                     default -> messages.read(round, in);
                 };
             }

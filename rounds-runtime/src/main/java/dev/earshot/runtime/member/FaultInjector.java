@@ -3,9 +3,9 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.model.Meter;
-import dev.earshot.runtime.model.Site;
-import dev.earshot.runtime.policy.Signal;
+import dev.earshot.runtime.model.MessageMeter;
+import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and its driver.
  */
 @NullMarked
-final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P> {
+final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberEnvironment<P> {
     private static final long NEVER = Long.MAX_VALUE;
 
     private record Start<P extends RoundProcess<?, ?>>(
@@ -43,7 +43,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
     private final long computing;
     private final @Nullable LongSupplier syncNanos;
     private final boolean overseen;
-    private final @Nullable Meter meter;
+    private final @Nullable MessageMeter meter;
     private final InFlight delayed = new InFlight();
     private final Deque<Start<P>> toStart = new ArrayDeque<>();
     /** Messages that wait for a sync. The network decides their fate when they leave. */
@@ -67,7 +67,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
         this.computing = faults.computing();
         this.syncNanos = syncNanos;
         this.overseen = overseen;
-        this.meter = Site.of(faults.site()).meter();
+        this.meter = ModelContext.of(faults.site()).meter();
     }
 
     @Override
@@ -194,12 +194,13 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
         return true;
     }
 
-    private static Meter.Purpose purpose(byte kind, @Nullable Object payload) {
+    private static MessageMeter.Purpose purpose(byte kind, @Nullable Object payload) {
         if (kind >= Batch.DONE) {
-            return Meter.Purpose.NOTICE;
+            return MessageMeter.Purpose.NOTICE;
         }
-        boolean signal = kind >= Batch.PRESENT || payload instanceof NullMessage || payload instanceof Signal;
-        return signal ? Meter.Purpose.SIGNAL : Meter.Purpose.ALGORITHM;
+        boolean signal =
+                kind >= Batch.PRESENT || payload instanceof NullMessage || payload instanceof SynchroniserSignal;
+        return signal ? MessageMeter.Purpose.SIGNAL : MessageMeter.Purpose.ALGORITHM;
     }
 
     private void send(

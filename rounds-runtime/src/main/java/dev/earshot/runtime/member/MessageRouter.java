@@ -5,7 +5,7 @@ import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
-import dev.earshot.runtime.policy.Signal;
+import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;
@@ -18,7 +18,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     private static final SenderStatus[] PROGRESS = SenderStatus.values();
 
     private final ProcessContext<P> context;
-    private final Environment<P> environment;
+    private final MemberEnvironment<P> environment;
     private final LiveInstances<P> live;
     private final Turn<P> turn;
     private final MemberOutbox outbox;
@@ -30,7 +30,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     MessageRouter(
             ProcessContext<P> context,
             int mostEarly,
-            Environment<P> environment,
+            MemberEnvironment<P> environment,
             LiveInstances<P> live,
             Turn<P> turn,
             MemberOutbox outbox,
@@ -74,8 +74,9 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     }
 
     private Object arriving(LiveInstance<P> it, int from, int round, Object sent) {
-        Object arriving =
-                sent == NullMessage.SENT || sent instanceof Signal ? sent : environment.arriving(from, round, sent);
+        Object arriving = sent == NullMessage.SENT || sent instanceof SynchroniserSignal
+                ? sent
+                : environment.arriving(from, round, sent);
         if (arriving != sent && it.instance.observer() != null) {
             it.machine.wasSent(from, round, sent);
         }
@@ -107,7 +108,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             }
             return;
         }
-        if (kind < Batch.PRESENT && !(payload instanceof Signal)) {
+        if (kind < Batch.PRESENT && !(payload instanceof SynchroniserSignal)) {
             live.stragglers.received(number, from, round, turn.clock());
         }
         Object result = live.result(number);

@@ -7,7 +7,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -17,8 +17,8 @@ import java.util.function.LongUnaryOperator;
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
-    private final Environment<P> environment;
-    private final Site site;
+    private final MemberEnvironment<P> environment;
+    private final ModelContext site;
     private final MemberOutbox outbox;
     private final Deadlines<P> deadlines;
     private final Lingering<P> done;
@@ -34,7 +34,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     /** @param noticeDue from the time of a result to that of its notice */
     Turn(
             ProcessContext<P> context,
-            Environment<P> environment,
+            MemberEnvironment<P> environment,
             MemberOutbox outbox,
             Deadlines<P> deadlines,
             Lingering<P> done,
@@ -43,7 +43,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
             LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
-        this.site = Site.of(context.site());
+        this.site = ModelContext.of(context.site());
         this.environment = environment;
         this.outbox = outbox;
         this.deadlines = deadlines;

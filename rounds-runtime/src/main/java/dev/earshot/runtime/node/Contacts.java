@@ -1,6 +1,6 @@
 package dev.earshot.runtime.node;
 
-import dev.earshot.runtime.wire.Links;
+import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class Contacts {
     static final int MOST_UNANSWERED = 16 << 20;
 
     private final int self;
-    private final Links links;
+    private final PeerAdmission links;
     private final Notices notices;
     private final long[] lastHeard;
     private final long[] unanswered;
@@ -32,7 +32,7 @@ final class Contacts {
     private PidSet suspected = PidSet.empty();
     private List<String> saidSilent;
 
-    Contacts(int n, int self, Links links, Notices notices) {
+    Contacts(int n, int self, PeerAdmission links, Notices notices) {
         this.self = self;
         this.links = links;
         this.notices = notices;

@@ -1,25 +1,25 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.HelloTrailer;
 import dev.earshot.runtime.wire.InstanceSet;
-import dev.earshot.runtime.wire.Links;
-import dev.earshot.runtime.wire.Recap;
-import dev.earshot.runtime.wire.Stamp;
-import dev.earshot.runtime.wire.Trailer;
+import dev.earshot.runtime.wire.JournalStamp;
+import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.Wire;
 import java.util.List;
 
 /** Takes the frames of other members. It checks their senders, and passes their parts on. */
 final class FrameInbox {
     private final Wire wire;
-    private final Links links;
+    private final PeerAdmission links;
     private final Contacts contacts;
     private final Groups<?> groups;
     private final Notices notices;
     private long unlinked;
 
-    FrameInbox(Wire wire, Links links, Contacts contacts, Groups<?> groups, Notices notices) {
+    FrameInbox(Wire wire, PeerAdmission links, Contacts contacts, Groups<?> groups, Notices notices) {
         this.wire = wire;
         this.links = links;
         this.contacts = contacts;
@@ -40,11 +40,11 @@ final class FrameInbox {
         if (first instanceof Frame.Hello hello) {
             hello(frame, hello, now);
         } else if (links.proves(frame.from(), frame.token())
-                && links.listensTo(frame.from(), first instanceof Stamp stamp ? stamp : null)
+                && links.listensTo(frame.from(), first instanceof JournalStamp stamp ? stamp : null)
                 && links.isLinked(frame.from())) {
             groups.suspect(contacts.heard(frame.from(), now));
             parts.forEach(part -> pass(frame.from(), part));
-        } else if (parts.stream().anyMatch(part -> !(part instanceof Stamp))) {
+        } else if (parts.stream().anyMatch(part -> !(part instanceof JournalStamp))) {
             unlinked++;
         }
     }
@@ -54,13 +54,14 @@ final class FrameInbox {
             groups.receive(from, messages);
         } else if (part instanceof Frame.Input input) {
             groups.receive(from, input);
-        } else if (part instanceof Recap recap && groups.isAdmitted()) {
+        } else if (part instanceof CatchUpMessage recap && groups.isAdmitted()) {
             groups.catchUp.receive(from, recap);
         }
     }
 
     private void hello(Frame frame, Frame.Hello hello, long now) {
-        Trailer trailer = frame.parts().size() > 1 ? (Trailer) frame.parts().get(1) : null;
+        HelloTrailer trailer =
+                frame.parts().size() > 1 ? (HelloTrailer) frame.parts().get(1) : null;
         boolean wasLinked = links.isLinked(frame.from());
         if (links.hello(frame.from(), frame.token(), hello, trailer, groups.heard())) {
             contacts.reports(

@@ -1,11 +1,11 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.codec.ByteWriter;
-import dev.earshot.runtime.instances.Name;
+import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Frame;
-import dev.earshot.runtime.wire.Links;
+import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.Wire;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 final class FrameOutbox {
     private final int self;
     private final Wire wire;
-    private final Links links;
+    private final PeerAdmission links;
     private final Contacts contacts;
-    private final Ports ports;
+    private final NodePorts ports;
     private final Notices notices;
     /** The parts for each process. The header is written last, since it tells how far the journal has come. */
     private final ByteWriter[] bodies;
@@ -29,11 +29,11 @@ final class FrameOutbox {
     private final boolean[] served;
 
     /** The instances with a message that cannot be sent, and why. */
-    private final Map<Name, String> unsendable = new LinkedHashMap<>();
+    private final Map<InstanceId, String> unsendable = new LinkedHashMap<>();
 
     private long dropped;
 
-    FrameOutbox(int n, int self, Wire wire, Links links, Contacts contacts, Ports ports, Notices notices) {
+    FrameOutbox(int n, int self, Wire wire, PeerAdmission links, Contacts contacts, NodePorts ports, Notices notices) {
         this.self = self;
         this.wire = wire;
         this.links = links;
@@ -73,7 +73,8 @@ final class FrameOutbox {
             add(to, new Frame.Messages(messages.group(), second));
         } else if (part instanceof Frame.Messages messages) {
             dropped++;
-            unsendable.putIfAbsent(new Name(messages.group(), messages.batch().instance(0)), obstacle);
+            unsendable.putIfAbsent(
+                    new InstanceId(messages.group(), messages.batch().instance(0)), obstacle);
         } else {
             dropped++;
             notices.complain("drops a message of its own: " + obstacle);
@@ -130,7 +131,7 @@ final class FrameOutbox {
         return !unsendable.isEmpty();
     }
 
-    void drainUnsendable(BiConsumer<Name, String> failed) {
+    void drainUnsendable(BiConsumer<InstanceId, String> failed) {
         unsendable.forEach(failed);
         unsendable.clear();
     }

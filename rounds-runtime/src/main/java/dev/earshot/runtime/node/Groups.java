@@ -3,23 +3,23 @@ package dev.earshot.runtime.node;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.instances.CatchUp;
-import dev.earshot.runtime.instances.History;
-import dev.earshot.runtime.instances.Name;
+import dev.earshot.runtime.instances.DecisionCatchUp;
+import dev.earshot.runtime.instances.InstanceHistory;
+import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.instances.OpenInstances;
-import dev.earshot.runtime.instances.Orphans;
+import dev.earshot.runtime.instances.OrphanedInstances;
 import dev.earshot.runtime.instances.SharedInputs;
-import dev.earshot.runtime.instances.Undecided;
+import dev.earshot.runtime.instances.UndecidedInstance;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
-import dev.earshot.runtime.model.Site;
-import dev.earshot.runtime.progress.Regime;
+import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
-import dev.earshot.runtime.wire.Recap;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -41,14 +41,14 @@ import java.util.function.ObjLongConsumer;
 /**
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
-final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, CatchUp.Host {
+final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, DecisionCatchUp.Host {
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Each group gets at least this share of a bound. */
     private static final int FEWEST = 64;
 
-    final History history;
-    final CatchUp catchUp;
+    final InstanceHistory history;
+    final DecisionCatchUp catchUp;
 
     private final int count;
     private final NodeSettings settings;
@@ -56,13 +56,13 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     private final IntFunction<Journal<P>> journals;
     private final FrameOutbox outbox;
     private final SharedInputs shared;
-    private final Orphans orphans;
+    private final OrphanedInstances orphans;
     private final Probe<P> probe;
     private final LongFunction<?> joining;
     private final long seed;
     private final Faults.Sender faults;
     private final Notices notices;
-    private final Invariants invariants;
+    private final NodeAssertions invariants;
     private final Map<Integer, MemberMachine<P>> machines = new HashMap<>();
     private final Set<MemberMachine<P>> active = new LinkedHashSet<>();
     private final OpenInstances<P> undecided;
@@ -82,14 +82,14 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
 
     /** @param told gets the outcome of each instance and its duration in nanoseconds */
     Groups(
-            Blueprint<P> blueprint,
+            GroupDefinition<P> blueprint,
             NodeSettings settings,
             ProcessContext<P> context,
             IntFunction<Journal<P>> journals,
             FrameOutbox outbox,
             Probe<P> probe,
             Notices notices,
-            Invariants invariants,
+            NodeAssertions invariants,
             long seed,
             long now,
             ObjLongConsumer<Reply> told) {
@@ -100,12 +100,12 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
         this.outbox = outbox;
         PidSet peers = PidSet.all(context.n()).without(context.self());
         this.shared = new SharedInputs(peers, outbox::add);
-        this.orphans = new Orphans(peers, now);
+        this.orphans = new OrphanedInstances(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
-        boolean tells = context.tells() && Regime.liars(blueprint.protocol, context.n()) == 0;
+        boolean tells = context.tells() && ProgressRules.liars(blueprint.protocol, context.n()) == 0;
         boolean needsMajority = context.tells() && blueprint.protocol.spec().synchrony() != Spec.Synchrony.SYNCHRONOUS;
-        this.history = new History(() -> machine(0), share(count, settings.results()));
-        this.catchUp = new CatchUp(peers, tells, needsMajority, history, undecided, this);
+        this.history = new InstanceHistory(() -> machine(0), share(count, settings.results()));
+        this.catchUp = new DecisionCatchUp(peers, tells, needsMajority, history, undecided, this);
         if (settings.sharesInputs()) {
             catchUp.start();
         }
@@ -122,7 +122,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
         this.now = now;
         this.faults = probe == null ? null : probe.faults().from(context.self(), context.n());
         if (faults != null) {
-            Site.of(faults.site()).startedAt(now);
+            ModelContext.of(faults.site()).startedAt(now);
         }
         this.notices = notices;
         this.invariants = invariants;
@@ -187,10 +187,10 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     void recover(int group, Recovered kept) {
         kept.used().forEachRange((first, last) -> started(group, first, last));
         recovered = Math.max(recovered, kept.live().size());
-        machine(group).recover(kept, instance -> open(new Name(group, instance), null, settings.self()), now);
+        machine(group).recover(kept, instance -> open(new InstanceId(group, instance), null, settings.self()), now);
         bar(machine(group));
         if (settings.sharesInputs()) {
-            kept.live().keySet().forEach(instance -> orphans.add(new Name(group, instance)));
+            kept.live().keySet().forEach(instance -> orphans.add(new InstanceId(group, instance)));
         }
     }
 
@@ -221,9 +221,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     }
 
     private void propose(int group, long instance, Object input, Consumer<Reply> asker, int origin) {
-        Name name = new Name(group, instance);
+        InstanceId name = new InstanceId(group, instance);
         orphans.remove(name);
-        Undecided<P> it = undecided.get(name);
+        UndecidedInstance<P> it = undecided.get(name);
         if (it != null) {
             it.ask(asker);
             if (it.input == null && isAdmitted()) {
@@ -257,13 +257,13 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
         }
     }
 
-    private Undecided<P> open(Name name, Object input, int origin) {
-        Undecided<P> it = new Undecided<>(name, input, origin, now, this);
+    private UndecidedInstance<P> open(InstanceId name, Object input, int origin) {
+        UndecidedInstance<P> it = new UndecidedInstance<>(name, input, origin, now, this);
         undecided.add(it);
         return it;
     }
 
-    private void start(Undecided<P> it) {
+    private void start(UndecidedInstance<P> it) {
         MemberMachine<P> machine = machine(it.name.group());
         if (machine.hasUsed(it.name.instance())) {
             it.absent(machine.self());
@@ -275,7 +275,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
         machine.start(it.name.instance(), it.input, it, now);
     }
 
-    private void share(Undecided<P> it, Object input) {
+    private void share(UndecidedInstance<P> it, Object input) {
         if (settings.sharesInputs()) {
             shared.offer(it.name, input, !it.askers.isEmpty(), now);
         }
@@ -289,7 +289,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     @Override
     public void learn(int from, long instance, Object result) {
         started(0, instance, instance);
-        machine(0).learn(instance, from, result, open(new Name(0, instance), null, settings.self()), now);
+        machine(0).learn(instance, from, result, open(new InstanceId(0, instance), null, settings.self()), now);
     }
 
     @Override
@@ -298,7 +298,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     }
 
     @Override
-    public boolean send(int to, Recap part) {
+    public boolean send(int to, CatchUpMessage part) {
         return outbox.add(to, part);
     }
 
@@ -307,8 +307,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     }
 
     /** Ends an instance with a failure. One that has a result only loses the message. */
-    void fail(Name name, String obstacle) {
-        Undecided<P> it = undecided.get(name);
+    void fail(InstanceId name, String obstacle) {
+        UndecidedInstance<P> it = undecided.get(name);
         MemberMachine<P> machine = machine(name.group());
         if (it == null || machine.result(name.instance()) != null) {
             notices.complain("drops a message of its own: " + obstacle);
@@ -392,7 +392,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     List<Decision<Object>> results() {
         List<Decision<Object>> all = new ArrayList<>();
         machines.forEach((group, machine) -> machine.results().forEach((instance, value) -> {
-            if (undecided.get(new Name(group, instance)) == null) {
+            if (undecided.get(new InstanceId(group, instance)) == null) {
                 all.add(new Decision<>(group, instance, value));
             }
         }));
@@ -430,7 +430,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements Undecided.Owner<P>, 
     }
 
     @Override
-    public void ended(Undecided<P> it, Reply reply) {
+    public void ended(UndecidedInstance<P> it, Reply reply) {
         invariants.hasOutcome(reply.instance(), undecided.remove(it));
         shared.withdraw(it.name);
         if (reply.isResult()) {

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The shell of a deployed member: it gives a {@link NodeMachine} a thread, a clock, a disk, sockets and metrics. */
-final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Ports {
+final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, NodePorts {
     private final GroupConfig config;
     private final int self;
     private final Notices notices;
@@ -81,7 +81,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
         this.notices = new Notices(self, this::notice, this::warning, this::now);
         RoundPolicy policy = settings.policy == null ? config.policy() : settings.policy;
         ProcessContext.check(settings.protocol, n, policy);
-        Blueprint<P> blueprint = new Blueprint<>(
+        GroupDefinition<P> blueprint = new GroupDefinition<>(
                 config.name(), n, config.groups(), settings.protocol, settings.values, settings.probe != null);
         this.tls = config.tls(name, settings.insecure, notices::complain);
         Optional<Disk> disk = Optional.ofNullable(settings.disk)

@@ -3,14 +3,14 @@ package dev.earshot.runtime.node;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.runtime.instances.History;
+import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.wire.Frame;
-import dev.earshot.runtime.wire.Links;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -43,18 +43,18 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private static final int BEATS_PER_HELLO = 4;
 
     private final int self;
-    private final Ports ports;
+    private final NodePorts ports;
     private final ProcessContext<P> context;
     private final Notices notices;
     private final Optional<JournalFile<P>> journal;
-    private final Links links;
+    private final PeerAdmission links;
     private final Contacts contacts;
-    private final Intake intake;
+    private final InboundFrameQueue intake;
     private final FrameInbox inbox;
     private final FrameOutbox outbox;
     private final Groups<P> groups;
-    private final LongWaits waits;
-    private final Invariants invariants;
+    private final StalledInstanceWarner waits;
+    private final NodeAssertions invariants;
     private final Identity identity;
     private final @Nullable Disk disk;
     private final boolean isNew;
@@ -71,11 +71,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
      * @throws RefusedException if the journal does not fit
      */
     public NodeMachine(
-            Blueprint<P> blueprint,
+            GroupDefinition<P> blueprint,
             NodeSettings settings,
             @Nullable Disk disk,
             RandomGenerator random,
-            Ports ports,
+            NodePorts ports,
             @Nullable Probe<P> probe) {
         int n = blueprint.n;
         this.self = settings.self();
@@ -83,7 +83,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.now = ports.now();
         this.nextHeartbeat = now;
         this.notices = new Notices(self, ports::notice, ports::warning, ports::now);
-        Site site = Site.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
+        ModelContext site = ModelContext.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
         site.startedAt(now);
         this.context = ProcessContext.of(blueprint.protocol, site, settings.policy());
         this.journal = Optional.ofNullable(disk)
@@ -102,7 +102,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             throw new RefusedException(
                     "p" + self + " has run before: its journal is " + disk + "; start it without --first-start");
         }
-        this.links = new Links(
+        this.links = new PeerAdmission(
                 n,
                 self,
                 identity.text(),
@@ -113,7 +113,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 random,
                 notices::complain);
         refuseIfWentBack();
-        this.invariants = new Invariants(self, this::isSynced);
+        this.invariants = new NodeAssertions(self, this::isSynced);
         this.contacts = new Contacts(n, self, links, notices);
         this.outbox = new FrameOutbox(n, self, blueprint.wire, links, contacts, ports, notices);
         this.groups = new Groups<>(
@@ -129,9 +129,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 probe == null ? random.nextLong() << Integer.SIZE : probe.seed(),
                 now,
                 this::outcome);
-        this.intake = new Intake(settings.intakeBytes());
+        this.intake = new InboundFrameQueue(settings.intakeBytes());
         this.inbox = new FrameInbox(blueprint.wire, links, contacts, groups, notices);
-        this.waits = new LongWaits(groups, notices, now);
+        this.waits = new StalledInstanceWarner(groups, notices, now);
     }
 
     private void refuseIfWentBack() {
@@ -319,7 +319,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     }
 
     /** What it knows of the instances of group 0; empty until it is admitted. */
-    public Optional<History> history() {
+    public Optional<InstanceHistory> history() {
         return groups.isAdmitted() ? Optional.of(groups.history) : Optional.empty();
     }
 

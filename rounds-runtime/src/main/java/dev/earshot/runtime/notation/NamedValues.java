@@ -71,12 +71,13 @@ public record NamedValues(String name, List<String> values) {
      * @throws IllegalArgumentException if it is not one
      */
     public static Duration span(String text) {
-        Matcher span = SPAN.matcher(Spelling.canonical(text));
+        Matcher span = SPAN.matcher(QuantityNormaliser.canonical(text));
         if (!span.matches()) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a time: a number and ns, us, ms, s or m, as in 20ms");
         }
-        return Duration.ofNanos(Math.round(Double.parseDouble(span.group(1)) * Spelling.nanos(span.group(2))));
+        return Duration.ofNanos(
+                Math.round(Double.parseDouble(span.group(1)) * QuantityNormaliser.nanos(span.group(2))));
     }
 
     /**
@@ -98,7 +99,7 @@ public record NamedValues(String name, List<String> values) {
      */
     public static double number(String text) {
         try {
-            double value = Double.parseDouble(Spelling.canonical(text));
+            double value = Double.parseDouble(QuantityNormaliser.canonical(text));
             if (!Double.isNaN(value) && !Double.isInfinite(value)) {
                 return value;
             }

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.notation;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.Spelling;
+import dev.earshot.specs.loading.SpellingSuggestions;
 import java.util.Collection;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class Nearest {
      * typed text.
      */
     public static List<String> to(String typed, Collection<String> names) {
-        return Spelling.nearest(typed, names);
+        return SpellingSuggestions.nearest(typed, names);
     }
 
     /** A question that ends a message, beginning with a semicolon; empty if no name is near. */

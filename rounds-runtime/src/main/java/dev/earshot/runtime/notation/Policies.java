@@ -51,7 +51,7 @@ public final class Policies {
 
     /** How long rounds stay open, in one of the forms of {@link #TIMEOUTS}. */
     public static TimeoutPolicy timeout(String text) {
-        return Spelling.parse(text, Policies::scheduled);
+        return QuantityNormaliser.parse(text, Policies::scheduled);
     }
 
     private static TimeoutPolicy scheduled(String text) {

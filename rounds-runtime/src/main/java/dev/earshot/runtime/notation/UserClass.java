@@ -2,10 +2,10 @@ package dev.earshot.runtime.notation;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
@@ -34,15 +34,15 @@ public final class UserClass<T> {
     private final List<String> arguments;
     private final Constructor<?> constructor;
     private final List<Object> values;
-    private final Optional<RunLoader.Source> reloaded;
+    private final Optional<PerRunClassLoader.Source> reloaded;
 
     private UserClass(String text, Class<T> wanted, Class<?> type, List<String> arguments) {
         this.text = text;
         this.wanted = wanted;
         this.arguments = arguments;
         this.constructor = constructor(type, arguments);
-        this.values = Arguments.values(constructor, arguments);
-        this.reloaded = RunLoader.neededBy(type);
+        this.values = ConstructorArguments.values(constructor, arguments);
+        this.reloaded = PerRunClassLoader.neededBy(type);
     }
 
     /** Whether the text names a class. */
@@ -78,7 +78,8 @@ public final class UserClass<T> {
             throw new IllegalArgumentException("there is no class " + name + " on the class path", e);
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new IllegalArgumentException(
-                    StaleClasses.explain("class " + name, e).orElse(name + " cannot be made: it " + threw(cause(e))),
+                    LinkageErrorAdvice.explain("class " + name, e)
+                            .orElse(name + " cannot be made: it " + threw(cause(e))),
                     e);
         }
     }
@@ -87,30 +88,33 @@ public final class UserClass<T> {
     private static Constructor<?> constructor(Class<?> type, List<String> arguments) {
         List<Constructor<?>> all = Stream.of(type.getConstructors())
                 .sorted(Comparator.<Constructor<?>>comparingInt(each -> -each.getParameterCount())
-                        .thenComparing(Arguments::signature))
+                        .thenComparing(ConstructorArguments::signature))
                 .toList();
         if (all.isEmpty() || !Modifier.isPublic(type.getModifiers()) || Modifier.isAbstract(type.getModifiers())) {
             throw new IllegalArgumentException(
                     type.getName() + " cannot be made; it must be public and not abstract, with a public constructor");
         }
         List<Constructor<?>> counted = all.stream()
-                .filter(each -> Arguments.written(each).size() == arguments.size())
+                .filter(each -> ConstructorArguments.written(each).size() == arguments.size())
                 .toList();
         List<Constructor<?>> fitting = counted.stream()
                 .filter(each -> counted.size() == 1 || fits(each, arguments))
                 .toList();
-        if (fitting.stream().map(Arguments::signature).distinct().count() != 1) {
+        if (fitting.stream().map(ConstructorArguments::signature).distinct().count() != 1) {
             throw new IllegalArgumentException(
                     "the arguments fit " + (fitting.isEmpty() ? "no constructor" : "several constructors") + " of "
                             + type.getName() + ", which takes "
-                            + all.stream().map(Arguments::signature).distinct().collect(Collectors.joining(" or ")));
+                            + all.stream()
+                                    .map(ConstructorArguments::signature)
+                                    .distinct()
+                                    .collect(Collectors.joining(" or ")));
         }
         return fitting.get(0);
     }
 
     private static boolean fits(Constructor<?> constructor, List<String> arguments) {
         try {
-            Arguments.values(constructor, arguments);
+            ConstructorArguments.values(constructor, arguments);
             return true;
         } catch (IllegalArgumentException e) {
             return false;
@@ -129,11 +133,12 @@ public final class UserClass<T> {
      */
     public T make(Context context) {
         try {
-            if (reloaded.isPresent() && context instanceof Site site) {
-                RunLoader.Source source = reloaded.get();
-                RunLoader loader = site.ofRun(source, RunLoader.class, () -> new RunLoader(source));
+            if (reloaded.isPresent() && context instanceof ModelContext site) {
+                PerRunClassLoader.Source source = reloaded.get();
+                PerRunClassLoader loader =
+                        site.ofRun(source, PerRunClassLoader.class, () -> new PerRunClassLoader(source));
                 Constructor<?> own = constructor(Class.forName(type().getName(), true, loader), arguments);
-                return construct(own, Arguments.values(own, arguments), context);
+                return construct(own, ConstructorArguments.values(own, arguments), context);
             }
             return construct(constructor, values, context);
         } catch (ReflectiveOperationException | LinkageError e) {
@@ -157,7 +162,7 @@ public final class UserClass<T> {
     /** As in {@code threw IllegalStateException: empty}. */
     public static String threw(Throwable thrown) {
         return "threw " + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown)
-                + StaleClasses.advice(thrown);
+                + LinkageErrorAdvice.advice(thrown);
     }
 
     private static Throwable cause(Throwable wrapper) {

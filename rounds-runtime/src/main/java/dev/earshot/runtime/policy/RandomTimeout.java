@@ -1,7 +1,7 @@
 package dev.earshot.runtime.policy;
 
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.Pid;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +18,7 @@ record RandomTimeout(Duration least, Duration most, double factor, Duration cap)
 
     @Override
     public Timeouts forProcess(int n, int roundsPerPhase) {
-        return forProcess(Site.alone(0, Pid.of(0), n), roundsPerPhase);
+        return forProcess(ModelContext.alone(0, Pid.of(0), n), roundsPerPhase);
     }
 
     @Override

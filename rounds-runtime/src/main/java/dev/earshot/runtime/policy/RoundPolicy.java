@@ -56,15 +56,15 @@ public record RoundPolicy(
 
     /** The same with other timeouts. */
     public RoundPolicy withTimeouts(TimeoutPolicy other) {
-        TimeoutPolicy kept = timeouts instanceof Synchronised old && !(other instanceof Synchronised)
-                ? new Synchronised(other, old.synchroniser())
+        TimeoutPolicy kept = timeouts instanceof SynchronisedTimeouts old && !(other instanceof SynchronisedTimeouts)
+                ? new SynchronisedTimeouts(other, old.synchroniser())
                 : other;
         return new RoundPolicy(kept, closing, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
     }
 
     /** The same with a synchroniser, made once for each process. It replaces catching up, and closing on suspicion. */
     public RoundPolicy withSynchroniser(Function<Context, Synchroniser> maker) {
-        return withTimeouts(new Synchronised(timeouts, Objects.requireNonNull(maker, "maker")));
+        return withTimeouts(new SynchronisedTimeouts(timeouts, Objects.requireNonNull(maker, "maker")));
     }
 
     /** The same with another rule for closing early. */

@@ -27,7 +27,7 @@ final class SynchronousRounds implements TimedRounds {
     private int unarmed;
 
     /** @param closesEarly whether a round in which all were heard ends before its deadline */
-    SynchronousRounds(Regime regime, boolean closesEarly, long now) {
+    SynchronousRounds(ProgressRules regime, boolean closesEarly, long now) {
         this.liars = regime.liars();
         this.closesEarly = closesEarly;
         this.entered = new int[regime.n()];

@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
  * predicates: a high-level abstraction for coping with transient and dynamic faults", DSN 2007. The process sends
  * something to everybody in each of them. Times are nanoseconds on its own clock.
  */
-sealed interface TimedRounds permits Fallback, SynchronousRounds {
+sealed interface TimedRounds permits TimedFallback, SynchronousRounds {
     /** Whether the round is timed. */
     boolean isTimed(int round);
 

@@ -4,7 +4,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Journals;
-import dev.earshot.runtime.faults.PerLink;
+import dev.earshot.runtime.faults.PerLinkDelay;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
@@ -54,7 +54,7 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
     SimulatedJournal(ProcessContext<P> context, Journals model, RandomGenerator random) {
         this.context = context;
         this.model = model;
-        this.syncTime = PerLink.ofJournal(model.sync(), context.site());
+        this.syncTime = PerLinkDelay.ofJournal(model.sync(), context.site());
         this.random = random;
         this.codecs = CODECS.get(context.protocol().type())
                 .computeIfAbsent(model.values(), values -> JournalCodecs.of(context.protocol(), values));

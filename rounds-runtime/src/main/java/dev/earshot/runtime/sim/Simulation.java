@@ -72,14 +72,14 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private int touchedCount;
     private final Deque<Long> over = new ArrayDeque<>();
     /** Null without journals. */
-    private final Recovery<P> recovery;
+    private final CrashRecoveryState<P> recovery;
     /** The machines that restarts have replaced: their number, and what they had counted. */
     private int replaced;
 
     private long replacedMessages;
     private Counters.Counts replacedCounts;
     /** Null unless silent processes are suspected. */
-    private Silence silence;
+    private SimulatedFailureDetector silence;
 
     private final long[] pausedUntil;
     /** When suspicions may change next. */
@@ -150,7 +150,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             transports.add(through.apply((to, batch) -> post(self, to, batch)));
         }
         Journals journals = faults.journals().orElse(null);
-        this.recovery = journals == null ? null : new Recovery<>(contexts, journals, ~coins);
+        this.recovery = journals == null ? null : new CrashRecoveryState<>(contexts, journals, ~coins);
         for (ProcessContext<P> context : contexts) {
             members.add(machine(context));
         }
@@ -184,7 +184,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         if (silent.isNegative()) {
             throw new IllegalArgumentException("a process is to be suspected after " + silent + "; that is 0 or more");
         }
-        silence = new Silence(n, silent.toNanos());
+        silence = new SimulatedFailureDetector(n, silent.toNanos());
         silenceDue = now;
     }
 
@@ -291,7 +291,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     }
 
     /** Null without journals. */
-    Recovery<P> recovery() {
+    CrashRecoveryState<P> recovery() {
         return recovery;
     }
 

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.typed;
 
 import akka.stream.BufferOverflowException;
-import dev.earshot.runtime.instances.History;
+import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.wire.InstanceSet;
@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class DecisionStreams<O> {
     private static final class Reader<O> {
-        final Subscription<?, O> stream;
+        final DecisionSubscription<?, O> stream;
 
         /** The instances that the stream has got or does not need. Kept only if it outlives restarts. */
         InstanceSet served;
@@ -24,7 +24,7 @@ final class DecisionStreams<O> {
         /** The retained decisions with which a stream starts enlarge its buffer. */
         int retained;
 
-        Reader(Subscription<?, O> stream) {
+        Reader(DecisionSubscription<?, O> stream) {
             this.stream = stream;
             this.served = InstanceSet.exact(1, stream.first().orElse(1) - 1);
         }
@@ -53,7 +53,7 @@ final class DecisionStreams<O> {
     private final int buffer;
     private final int retainedBuffer;
     private final int limit;
-    private final List<Subscription<?, O>> waiting = new ArrayList<>();
+    private final List<DecisionSubscription<?, O>> waiting = new ArrayList<>();
     private final List<Reader<O>> readers = new ArrayList<>();
 
     /** Results that wait for their sync. */
@@ -78,14 +78,14 @@ final class DecisionStreams<O> {
     }
 
     /** The stream starts at the first {@link #catchUp} after the member's admission. */
-    void add(Subscription<?, O> stream) {
+    void add(DecisionSubscription<?, O> stream) {
         waiting.removeIf(it -> it.ended().isDone());
         waiting.add(stream);
     }
 
     /** Starts new streams, and fails those that have a gap. All results of the machine must be durable. */
     void catchUp(NodeMachine<?> machine) {
-        History history = machine.history().orElse(null);
+        InstanceHistory history = machine.history().orElse(null);
         if (history == null || (history.revision() == checked && waiting.isEmpty())) {
             return;
         }
@@ -110,7 +110,7 @@ final class DecisionStreams<O> {
                 .toList();
     }
 
-    private void start(Reader<O> reader, NodeMachine<?> machine, History history) {
+    private void start(Reader<O> reader, NodeMachine<?> machine, InstanceHistory history) {
         List<Decision<O>> retained = lacking(reader, machine);
         retained.forEach(reader::offer);
         reader.retained = retained.size();
@@ -126,7 +126,7 @@ final class DecisionStreams<O> {
     }
 
     /** The gap begins at the lowest instance that the stream lacks, since its reader goes on above the gap. */
-    private boolean failIfLost(Reader<O> reader, History history) {
+    private boolean failIfLost(Reader<O> reader, InstanceHistory history) {
         InstanceSet lacking = reader.served.complement().without(history.skipped());
         reader.served = lacking.complement();
         InstanceSet lost = history.lostOf(lacking);
@@ -203,7 +203,7 @@ final class DecisionStreams<O> {
         return restarts && interrupted + readers.size() + waiting.size() > 0;
     }
 
-    private static boolean ends(Subscription<?, ?> stream, RuntimeException reason, boolean restarts) {
+    private static boolean ends(DecisionSubscription<?, ?> stream, RuntimeException reason, boolean restarts) {
         boolean ends = !restarts || stream.first().isEmpty();
         if (ends) {
             stream.fail(reason);

@@ -185,7 +185,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      * with a {@link BufferOverflowException}.
      */
     public static <I, O> Source<Decision<O>, NotUsed> decisions(ActorRef<Command<I, O>> member) {
-        return Subscription.source(member, OptionalLong.empty());
+        return DecisionSubscription.source(member, OptionalLong.empty());
     }
 
     /**
@@ -204,6 +204,6 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         if (first < 1) {
             throw new IllegalArgumentException("there is no instance " + first + "; they are numbered from 1");
         }
-        return Subscription.source(member, OptionalLong.of(first));
+        return DecisionSubscription.source(member, OptionalLong.of(first));
     }
 }

@@ -5,7 +5,7 @@ import akka.pattern.StatusReply;
 import com.typesafe.config.Config;
 
 /** The mailbox of a member. Akka creates it by its name in {@code reference.conf}. */
-final class MemberMailbox extends AnsweringMailbox {
+final class MemberMailbox extends RejectingMailbox {
     MemberMailbox(ActorSystem.Settings unusedSettings, Config config) {
         super(config);
     }
@@ -21,7 +21,7 @@ final class MemberMailbox extends AnsweringMailbox {
             propose.replyTo().tell(StatusReply.error(error));
         } else if (message instanceof MemberBehavior.GetStatus<?, ?> question) {
             question.replyTo().tell(StatusReply.error(error));
-        } else if (message instanceof Subscription<?, ?> stream) {
+        } else if (message instanceof DecisionSubscription<?, ?> stream) {
             stream.fail(error);
         } else {
             return false;

@@ -16,11 +16,11 @@ import com.typesafe.config.Config;
 import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.journal.Disk;
-import dev.earshot.runtime.node.Blueprint;
 import dev.earshot.runtime.node.Decision;
+import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
+import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
-import dev.earshot.runtime.node.Ports;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * blocking dispatcher has synced its writes, and only then the next turn begins. Seen from outside, that is a machine
  * that waits for its disk.
  */
-final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
+final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePorts {
     /** After a start that never ran, the next one waits, so that a supervisor without a back-off does not spin. */
     private static final Executor PAUSE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
@@ -59,11 +59,11 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     private final MemberSetup<P> setup;
     private final int mostOpen;
     private final Executor blocking;
-    private final @Nullable DeferredDisk disk;
+    private final @Nullable WriteBehindDisk disk;
     private final DecisionStreams<O> streams;
-    private final LocalProcesses processes;
-    private final Waker<I, O> waker;
-    private final Discovery discovery;
+    private final LocalProcessLocks processes;
+    private final MemberWaker<I, O> waker;
+    private final MemberDiscovery discovery;
     private final Cancellable shutdownTask;
     private final CompletableFuture<Opened> opened;
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
@@ -71,7 +71,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     private final List<Request> waiting = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
     private final List<Runnable> frames = new ArrayList<>();
-    private final Askers<Request> askers = new Askers<>();
+    private final PendingProposals<Request> askers = new PendingProposals<>();
 
     /** The machine keeps one copy of this for an instance, however often that is proposed. */
     private final Consumer<Reply> replies = this::replied;
@@ -96,12 +96,12 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
                 setup.name(), MemberSetup.count(config, "stream-buffer"), settings.results(), mostOpen);
         this.blocking =
                 system.dispatchers().lookup(DispatcherSelector.fromConfig(config.getString("journal-dispatcher")));
-        this.processes = system.registerExtension(LocalProcesses.ID);
+        this.processes = system.registerExtension(LocalProcessLocks.ID);
         CompletableFuture<?> predecessor = processes.claim(setup, context.getSelf());
-        this.waker = new Waker<>(context);
+        this.waker = new MemberWaker<>(context);
         try {
             Disk given = setup.newDisk(config);
-            this.disk = given == null ? null : new DeferredDisk(given);
+            this.disk = given == null ? null : new WriteBehindDisk(given);
             this.shutdownTask = CoordinatedShutdown.get(system)
                     .addCancellableTask(
                             system.settings().config().getString("earshot.shutdown-phase"),
@@ -114,7 +114,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
         }
         this.streams = processes.takeStreams(setup, fresh);
         this.opened = predecessor.thenApplyAsync(any -> open(settings), blocking);
-        this.discovery = new Discovery(context, setup, this::arrived);
+        this.discovery = new MemberDiscovery(context, setup, this::arrived);
         this.io = wakeAfter(opened);
         // the phase may be over, and then the task never runs
         if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) {
@@ -124,8 +124,8 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
 
     /** Reads the journal, on the blocking dispatcher. */
     private Opened open(NodeSettings settings) {
-        Blueprint<P> blueprint =
-                new Blueprint<>(setup.group(), setup.n(), 1, setup.protocol(), setup.values(), setup.probe() != null);
+        GroupDefinition<P> blueprint = new GroupDefinition<>(
+                setup.group(), setup.n(), 1, setup.protocol(), setup.values(), setup.probe() != null);
         return new Opened(
                 new NodeMachine<>(blueprint, settings, disk, new SecureRandom(), this, setup.probe()),
                 blueprint.wire());
@@ -159,7 +159,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
             return Behaviors.stopped();
         }
         try {
-            if (command instanceof Waker.Wake) {
+            if (command instanceof MemberWaker.Wake) {
                 onWake();
             } else if (command instanceof GetStatus<I, O> question && started) {
                 answer(question);
@@ -187,7 +187,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     }
 
     private void accept(Command<I, O> command) {
-        if (command instanceof Subscription<I, O> stream) {
+        if (command instanceof DecisionSubscription<I, O> stream) {
             if (!stream.taken().getAndSet(true)) {
                 streams.add(stream);
                 waker.wakeAfterOthers();

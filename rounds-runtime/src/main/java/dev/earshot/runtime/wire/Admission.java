@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  */
 @Deprecated(since = "0.2.0")
 public final class Admission {
-    private final Links links;
+    private final PeerAdmission links;
 
     /**
      * Of one process in a group of n.
@@ -39,7 +39,7 @@ public final class Admission {
             boolean first,
             RandomGenerator random,
             Consumer<String> notices) {
-        this.links = new Links(n, self, identity, null, kept, 0, first, random, notices);
+        this.links = new PeerAdmission(n, self, identity, null, kept, 0, first, random, notices);
     }
 
     /** Whether it may take part in instances. */

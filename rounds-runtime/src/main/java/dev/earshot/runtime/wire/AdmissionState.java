@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public record AdmissionState(
-        long incarnation, InstanceSet barred, List<Mark> starts, String wentBack, List<Peer> peers) {
+        long incarnation, InstanceSet barred, List<JournalPoint> starts, String wentBack, List<Peer> peers) {
     /**
      * What a member stores of one peer.
      *
@@ -35,7 +35,8 @@ public record AdmissionState(
      * @hidden
      */
     @Internal
-    public record Peer(long incarnation, InstanceSet demanded, List<Long> retired, Mark mark, long confirmedIn) {}
+    public record Peer(
+            long incarnation, InstanceSet demanded, List<Long> retired, JournalPoint mark, long confirmedIn) {}
 
     private record Known(long incarnation, long floor, List<Long> retired) {}
 
@@ -52,21 +53,22 @@ public record AdmissionState(
     public static AdmissionState read(byte[] note) {
         ByteReader in = new ByteReader(note);
         FirstPart first = FIRST_PART.read(in);
-        List<Mark> starts = new ArrayList<>();
+        List<JournalPoint> starts = new ArrayList<>();
         List<Peer> peers = new ArrayList<>();
         if (in.remaining() == 0) {
             for (Known it : first.peers()) {
-                peers.add(new Peer(it.incarnation(), InstanceSet.upTo(it.floor()), it.retired(), Mark.NONE, 0));
+                peers.add(new Peer(it.incarnation(), InstanceSet.upTo(it.floor()), it.retired(), JournalPoint.NONE, 0));
             }
             return new AdmissionState(first.incarnation(), InstanceSet.upTo(first.floor()), starts, "", peers);
         }
         InstanceSet barred = InstanceSet.read(in);
         String wentBack = TEXT.read(in);
         for (int left = in.readLength(); left > 0; left--) {
-            starts.add(Mark.read(in));
+            starts.add(JournalPoint.read(in));
         }
         for (Known it : first.peers()) {
-            peers.add(new Peer(it.incarnation(), InstanceSet.read(in), it.retired(), Mark.read(in), in.readNumber()));
+            peers.add(new Peer(
+                    it.incarnation(), InstanceSet.read(in), it.retired(), JournalPoint.read(in), in.readNumber()));
         }
         return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers);
     }

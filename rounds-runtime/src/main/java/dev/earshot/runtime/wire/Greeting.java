@@ -2,7 +2,7 @@ package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.runtime.identity.Release;
+import dev.earshot.runtime.identity.ReleaseVersion;
 import dev.earshot.specs.api.Internal;
 import java.util.Base64;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record Greeting(String text) {
     public static Greeting of(int process, Identity identity) {
         return new Greeting("p" + process + OF + identity.text()
                 + "\nwire=" + Wire.LATEST
-                + "\nrelease=" + Release.OWN
+                + "\nrelease=" + ReleaseVersion.OWN
                 + "\nidentity=" + Base64.getEncoder().encodeToString(identity.bytes()));
     }
 

@@ -58,7 +58,7 @@ public final class Wire {
     private final int groups;
     private final boolean delays;
     private final Identity identity;
-    private final Trailers trailers;
+    private final HelloTrailerFormat trailers;
     private final BatchCodec batches;
     private final Codec<Object> inputs;
     private final Codec<Object> outputs;
@@ -83,7 +83,7 @@ public final class Wire {
         this.inputs = Codec.ofInputs(protocol, values);
         this.outputs = Codec.ofOutputs(protocol, values);
         this.identity = identity;
-        this.trailers = new Trailers(identity);
+        this.trailers = new HelloTrailerFormat(identity);
     }
 
     /** What all members and clients must have in common. */
@@ -103,7 +103,7 @@ public final class Wire {
     }
 
     /** Begins a frame of wire 2 or 3; parts follow. */
-    public static void writeHeader(int from, Token token, Stamp stamp, ByteWriter out) {
+    public static void writeHeader(int from, Token token, JournalStamp stamp, ByteWriter out) {
         out.writeByte(STAMPED);
         writeSender(from, token, out);
         out.writeNumber(stamp.id());
@@ -131,18 +131,18 @@ public final class Wire {
             out.writeNumber(input.group());
             out.writeNumber(input.instance());
             inputs.write(input.value(), out);
-        } else if (part instanceof Recap.Question question) {
+        } else if (part instanceof CatchUpMessage.Question question) {
             out.writeByte(QUESTION);
             question.missing().write(out);
-        } else if (part instanceof Recap.Result result) {
+        } else if (part instanceof CatchUpMessage.Result result) {
             out.writeByte(RESULT);
             out.writeNumber(result.instance());
             outputs.write(result.value(), out);
-        } else if (part instanceof Recap.Answer answer) {
+        } else if (part instanceof CatchUpMessage.Answer answer) {
             out.writeByte(ANSWER);
             List.of(answer.held(), answer.forgotten(), answer.barred()).forEach(set -> set.write(out));
             out.writeNumber(answer.floor());
-        } else if (part instanceof Trailer trailer) {
+        } else if (part instanceof HelloTrailer trailer) {
             trailers.write(trailer, out);
         } else {
             out.writeByte(HELLO);
@@ -162,7 +162,7 @@ public final class Wire {
         Token token = new Token(in.readNumber(), in.readNumber());
         List<Frame.Part> parts = new ArrayList<>();
         if (version > VERSION) {
-            parts.add(new Stamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
+            parts.add(new JournalStamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
             int kind = in.readChoice(version == VERSION ? INPUT : ANSWER);
@@ -171,7 +171,7 @@ public final class Wire {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
                 }
                 Frame.Hello hello = HELLOS.read(in);
-                Optional<Trailer> trailer = trailers.read(in);
+                Optional<HelloTrailer> trailer = trailers.read(in);
                 return new Frame(from, token, trailer.isEmpty() ? List.of(hello) : List.of(hello, trailer.get()));
             }
             if (!proved.test(from, token)) {
@@ -187,9 +187,10 @@ public final class Wire {
         return switch (kind) {
             case MESSAGES -> readMessages(in);
             case INPUT -> readInput(in);
-            case QUESTION -> new Recap.Question(readSet(in));
-            case RESULT -> new Recap.Result(in.readNumber(1, LAST_INSTANCE), outputs.read(in));
-            case ANSWER -> new Recap.Answer(readSet(in), readSet(in), readSet(in), in.readNumber(0, LAST_INSTANCE));
+            case QUESTION -> new CatchUpMessage.Question(readSet(in));
+            case RESULT -> new CatchUpMessage.Result(in.readNumber(1, LAST_INSTANCE), outputs.read(in));
+            case ANSWER ->
+                new CatchUpMessage.Answer(readSet(in), readSet(in), readSet(in), in.readNumber(0, LAST_INSTANCE));
             default -> throw new MalformedException("it has a part for clients");
         };
     }

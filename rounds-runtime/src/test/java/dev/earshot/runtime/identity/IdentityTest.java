@@ -412,7 +412,7 @@ class IdentityTest {
     @Test
     void code_that_hangs_does_not_keep_a_member_from_starting() {
         try {
-            assertThat(Behaviour.of(Protocol.of(Variants.Hanging.class, Map.of()), 4, Integer.class, Duration.ZERO))
+            assertThat(BehaviourHash.of(Protocol.of(Variants.Hanging.class, Map.of()), 4, Integer.class, Duration.ZERO))
                     .isEqualTo(Map.entry("no-behaviour", "its fixed runs take more than 0 s"));
         } finally {
             Variants.RELEASE.complete(0);

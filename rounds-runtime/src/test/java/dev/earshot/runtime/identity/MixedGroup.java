@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.journal.MemoryDisk;
-import dev.earshot.runtime.node.Blueprint;
+import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
+import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
-import dev.earshot.runtime.node.Ports;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Reply;
@@ -36,14 +36,14 @@ final class MixedGroup {
      * @param trailer what it appends to each hello
      */
     @SuppressWarnings("ArrayRecordComponent")
-    record Build(Blueprint<?> blueprint, byte[] trailer) {
+    record Build(GroupDefinition<?> blueprint, byte[] trailer) {
         static Build current(Protocol<?> protocol, int n) {
             return of(Identity.of("g", n, 1, protocol, Integer.class), protocol, n);
         }
 
         /** Speaks only wire 1, and stores only an owner text, whose fingerprint is that of other class files. */
         static Build previous(Protocol<?> protocol, int n) {
-            String text = OwnerText.of("g", n, 1, protocol, Integer.class)
+            String text = LegacyIdentityText.of("g", n, 1, protocol, Integer.class)
                     .replaceFirst("fingerprint \\w+", "fingerprint 0123456789abcdef");
             return new Build(of(Identity.ofText(text), protocol, n).blueprint.speaking(1), new byte[0]);
         }
@@ -62,11 +62,11 @@ final class MixedGroup {
         }
 
         private static Build of(Identity identity, Protocol<?> protocol, int n) {
-            return new Build(new Blueprint<>(identity, n, 1, protocol, Integer.class, false), new byte[0]);
+            return new Build(new GroupDefinition<>(identity, n, 1, protocol, Integer.class, false), new byte[0]);
         }
     }
 
-    private final class Member implements Ports {
+    private final class Member implements NodePorts {
         final Map<Long, Object> told = new HashMap<>();
         MemoryDisk disk = new MemoryDisk();
         Build build;

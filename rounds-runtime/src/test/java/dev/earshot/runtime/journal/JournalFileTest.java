@@ -147,9 +147,9 @@ class JournalFileTest {
         ByteBuffer view = ByteBuffer.wrap(file);
 
         assertThat(file[24]).isEqualTo((byte) 2);
-        for (int at = 0; at < Sectors.room(1, view.getInt(16)); at += 512) {
+        for (int at = 0; at < SectorLayout.room(1, view.getInt(16)); at += 512) {
             assertThat(new int[] {view.getInt(at), view.getInt(at + 4), view.getInt(at + 8), view.getInt(at + 12)})
-                    .containsExactly(Sectors.checksum(file, at), at, file.length, 0);
+                    .containsExactly(SectorLayout.checksum(file, at), at, file.length, 0);
         }
     }
 

@@ -133,7 +133,7 @@ class SectorLogTest {
             Random random = new Random(seed);
             String record = text(random.nextInt(11_000));
             byte[] file = written(record);
-            int blocks = (int) Sectors.room(2, record.length()) / BLOCK;
+            int blocks = (int) SectorLayout.room(2, record.length()) / BLOCK;
             int lost = seed % 5;
             for (int at = END; at < file.length; at += 512) {
                 if (random.nextInt(4) < lost) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
-import dev.earshot.runtime.policy.Signal;
+import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.specs.toy.ToyLastVoting.Stamped;
@@ -47,7 +47,7 @@ class BatchCodecTest {
         byte[] frozen = {2, 2, 0, 14, 6, 2, 9};
         Batch read = codec.read(frozen);
 
-        assertThat(read.payloads[0]).isEqualTo(new Signal(-5));
+        assertThat(read.payloads[0]).isEqualTo(new SynchroniserSignal(-5));
         assertThat(codec.write(read)).isEqualTo(frozen);
         frozen[0] = 1;
         assertThatThrownBy(() -> codec.read(frozen)).isInstanceOf(MalformedException.class);

@@ -19,8 +19,8 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.diagram.ClaimEvaluation;
 import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.diagram.Truth;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
@@ -314,7 +314,7 @@ class RealStatesTest {
             Watched run = new Watched(seed, spec -> spec.reachable("six", g -> g.exists(p -> p.x == 6)));
 
             boolean reached = RunView.execute(run.protocol, run.schedule()).steps().stream()
-                    .anyMatch(step -> step.truths().get(0).status() == Truth.Status.TRUE);
+                    .anyMatch(step -> step.truths().get(0).status() == ClaimEvaluation.Status.TRUE);
 
             assertThat(reached).as("seed %d", seed).isEqualTo(run.occurred.hasState(6));
             assertThat(run.isShownBy(Trace.execute(run.protocol, run.schedule())))

@@ -3,14 +3,14 @@ package dev.earshot.runtime.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteWriter;
-import dev.earshot.runtime.instances.CatchUp;
+import dev.earshot.runtime.instances.DecisionCatchUp;
 import dev.earshot.runtime.instances.OpenInstances;
-import dev.earshot.runtime.instances.Orphans;
+import dev.earshot.runtime.instances.OrphanedInstances;
+import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
-import dev.earshot.runtime.wire.Recap;
+import dev.earshot.runtime.wire.JournalStamp;
 import dev.earshot.runtime.wire.Reply;
-import dev.earshot.runtime.wire.Stamp;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CatchUpTest {
-    private Machines group = sharing(64, 8);
+    private ScriptedGroup group = sharing(64, 8);
 
-    private static Machines sharing(int results, int mostInstances) {
-        Machines machines = new Machines();
+    private static ScriptedGroup sharing(int results, int mostInstances) {
+        ScriptedGroup machines = new ScriptedGroup();
         machines.sharesInputs = true;
         machines.results = results;
         machines.mostInstances = mostInstances;
@@ -77,7 +77,7 @@ class CatchUpTest {
     void a_gap_that_the_numbering_has_closed_is_still_learned_and_unused_ones_are_not_lost() {
         group = sharing(16_384, 1024);
         missAtP2(LongStream.of(1));
-        group.lost = mail -> mail.from() == 2 && parts(mail).anyMatch(Recap.Question.class::isInstance);
+        group.lost = mail -> mail.from() == 2 && parts(mail).anyMatch(CatchUpMessage.Question.class::isInstance);
         group.start(2);
         group.run(2100);
         decide(LongStream.rangeClosed(1, 6000).map(i -> 3 * i));
@@ -93,7 +93,7 @@ class CatchUpTest {
     @Test
     void an_instance_that_only_a_silent_peer_can_know_is_lost_until_that_peer_answers() {
         missAtP2(LongStream.of(1));
-        group.lost = mail -> parts(mail).anyMatch(Recap.class::isInstance);
+        group.lost = mail -> parts(mail).anyMatch(CatchUpMessage.class::isInstance);
         group.loseJournal(0);
         group.start(0, 2);
         group.run(3000);
@@ -110,8 +110,8 @@ class CatchUpTest {
 
     /** Each process has a result of its own after one round, whomever it hears. */
     private void startWithoutAgreement() {
-        group = new Machines();
-        group.blueprint = new Blueprint<>(
+        group = new ScriptedGroup();
+        group.blueprint = new GroupDefinition<>(
                 "test", 3, 1, Protocol.of(() -> new ToyCounting(ToyCounting.Place.NOWHERE)), Integer.class, false);
         group.mostInstances = 256;
         group.results = 16_384;
@@ -136,11 +136,12 @@ class CatchUpTest {
     @Test
     void a_peer_that_stays_undecided_does_not_hide_a_result_that_cannot_be_told() {
         PidSet peers = PidSet.all(2);
-        var open = new OpenInstances<>(3, 8, new Orphans(peers, 0), any -> null, 0);
-        var catchUp = new CatchUp(peers, false, false, group.get(2).history().orElseThrow(), open, null);
+        var open = new OpenInstances<>(3, 8, new OrphanedInstances(peers, 0), any -> null, 0);
+        var catchUp =
+                new DecisionCatchUp(peers, false, false, group.get(2).history().orElseThrow(), open, null);
         InstanceSet none = InstanceSet.exact();
-        catchUp.receive(0, new Recap.Answer(none, InstanceSet.upTo(1), none, 0));
-        catchUp.receive(1, new Recap.Answer(InstanceSet.upTo(2), none, none, 0));
+        catchUp.receive(0, new CatchUpMessage.Answer(none, InstanceSet.upTo(1), none, 0));
+        catchUp.receive(1, new CatchUpMessage.Answer(InstanceSet.upTo(2), none, none, 0));
         catchUp.tick(peers, 0);
 
         assertThat(group.lostAt(2)).hasToString("up to 1");
@@ -182,7 +183,7 @@ class CatchUpTest {
     private void leaveOnlyAtP1(int instances) {
         group = sharing(1024, 64);
         missAtP2(LongStream.rangeClosed(1, instances));
-        group.lost = mail -> parts(mail).anyMatch(Recap.class::isInstance);
+        group.lost = mail -> parts(mail).anyMatch(CatchUpMessage.class::isInstance);
         group.loseJournal(0);
         group.start(0, 2);
         group.run(3000);
@@ -192,7 +193,7 @@ class CatchUpTest {
     private long resultsSent() {
         return group.sent.stream()
                 .flatMap(CatchUpTest::parts)
-                .filter(Recap.Result.class::isInstance)
+                .filter(CatchUpMessage.Result.class::isInstance)
                 .count();
     }
 
@@ -212,7 +213,7 @@ class CatchUpTest {
     @Test
     void a_slow_link_is_not_flooded_and_makes_no_gap() {
         leaveOnlyAtP1(300);
-        Deque<Machines.Mail> link = new ArrayDeque<>();
+        Deque<ScriptedGroup.Mail> link = new ArrayDeque<>();
         group.lost = mail -> mail.from() == 1 && mail.to() == 2 && link.addAll(split(mail));
         int gaps = 0;
         for (int step = 0; step < 600; step++) {
@@ -228,9 +229,9 @@ class CatchUpTest {
     }
 
     /** A frame for each part, as if they were large. */
-    private static List<Machines.Mail> split(Machines.Mail mail) {
-        Frame frame = Machines.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true);
-        if (frame.parts().size() < 2 || !(frame.parts().get(0) instanceof Stamp stamp)) {
+    private static List<ScriptedGroup.Mail> split(ScriptedGroup.Mail mail) {
+        Frame frame = ScriptedGroup.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true);
+        if (frame.parts().size() < 2 || !(frame.parts().get(0) instanceof JournalStamp stamp)) {
             return List.of(mail);
         }
         return parts(mail)
@@ -238,8 +239,8 @@ class CatchUpTest {
                 .map(part -> {
                     ByteWriter out = new ByteWriter();
                     Wire.writeHeader(mail.from(), frame.token(), stamp, out);
-                    Machines.BLUEPRINT.wire().write(part, out);
-                    return new Machines.Mail(mail.from(), mail.to(), out.take());
+                    ScriptedGroup.BLUEPRINT.wire().write(part, out);
+                    return new ScriptedGroup.Mail(mail.from(), mail.to(), out.take());
                 })
                 .toList();
     }
@@ -273,13 +274,14 @@ class CatchUpTest {
     }
 
     private static InstanceSet lostOfFive(int barred, int unaware) {
-        Machines fresh = sharing(64, 8);
+        ScriptedGroup fresh = sharing(64, 8);
         PidSet peers = PidSet.all(4);
-        var open = new OpenInstances<>(5, 8, new Orphans(peers, 0), group -> null, 0);
-        var catchUp = new CatchUp(peers, true, true, fresh.get(2).history().orElseThrow(), open, null);
+        var open = new OpenInstances<>(5, 8, new OrphanedInstances(peers, 0), group -> null, 0);
+        var catchUp =
+                new DecisionCatchUp(peers, true, true, fresh.get(2).history().orElseThrow(), open, null);
         for (int p = 0; p < barred + unaware; p++) {
             InstanceSet none = InstanceSet.exact();
-            catchUp.receive(p, new Recap.Answer(none, none, InstanceSet.upTo(p < barred ? 1 : 0), 0));
+            catchUp.receive(p, new CatchUpMessage.Answer(none, none, InstanceSet.upTo(p < barred ? 1 : 0), 0));
         }
         catchUp.tick(peers, 0);
         return fresh.lostAt(2);
@@ -291,7 +293,7 @@ class CatchUpTest {
             boolean hello = mail.from() == 0 && mail.frame()[0] == Wire.VERSION;
             if (hello) {
                 // a later entry replaces the version
-                group.deliver(new Machines.Mail(
+                group.deliver(new ScriptedGroup.Mail(
                         0, mail.to(), HexFormat.of().parseHex(HexFormat.of().formatHex(mail.frame()) + "020204")));
             }
             return hello;
@@ -302,14 +304,14 @@ class CatchUpTest {
         group.run(3000);
 
         assertThat(group.sent)
-                .filteredOn(mail -> parts(mail).anyMatch(Recap.class::isInstance))
-                .extracting(Machines.Mail::to)
+                .filteredOn(mail -> parts(mail).anyMatch(CatchUpMessage.class::isInstance))
+                .extracting(ScriptedGroup.Mail::to)
                 .containsOnly(1, 2);
         assertThat(group.decide(1, 7)).containsExactly(7, 7, 7);
     }
 
-    private static Stream<Frame.Part> parts(Machines.Mail mail) {
-        return Machines.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true).parts().stream();
+    private static Stream<Frame.Part> parts(ScriptedGroup.Mail mail) {
+        return ScriptedGroup.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true).parts().stream();
     }
 
     @Tag("medium")

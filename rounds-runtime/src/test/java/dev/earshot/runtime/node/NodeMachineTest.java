@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class NodeMachineTest {
-    private final Machines group = new Machines();
+    private final ScriptedGroup group = new ScriptedGroup();
 
     private static List<String> framesOfARun() {
-        Machines group = new Machines();
+        ScriptedGroup group = new ScriptedGroup();
         group.start(0, 1, 2);
         group.decide(1, 7);
         group.start(1);
@@ -29,11 +29,11 @@ class NodeMachineTest {
     @Test
     void a_peer_that_is_silent_or_deaf_gets_a_bounded_number_of_bytes_until_it_is_back() {
         for (boolean speaks : new boolean[] {false, true}) {
-            Machines three = new Machines();
+            ScriptedGroup three = new ScriptedGroup();
             three.start(0, 1, 2);
             three.lost = mail -> mail.to() == 2 || (mail.from() == 2 && !speaks);
             three.run(3000);
-            var input = Machines.BLUEPRINT.wire().input(2, 0, LAST_INSTANCE, Integer.MAX_VALUE);
+            var input = ScriptedGroup.BLUEPRINT.wire().input(2, 0, LAST_INSTANCE, Integer.MAX_VALUE);
             for (int burst = 0; burst < 4; burst++) {
                 LongStream.range(0, 300_000).forEach(i -> three.get(0).request(input, reply -> {}));
                 three.run(500);
@@ -59,7 +59,7 @@ class NodeMachineTest {
         group.start(0, 1, 2);
         group.decide(1, 7);
         group.decide(1, LAST_INSTANCE, 7);
-        group.get(0).request(Machines.BLUEPRINT.wire().input(1, 0, LAST_INSTANCE - 9, 7), reply -> {});
+        group.get(0).request(ScriptedGroup.BLUEPRINT.wire().input(1, 0, LAST_INSTANCE - 9, 7), reply -> {});
         group.decide(2, 7);
         group.start(0, 1);
         assertThat(group.get(1).status().highest()).isEqualTo(2);
@@ -185,9 +185,9 @@ class NodeMachineTest {
 
     @Test
     void a_proposal_out_of_range_is_told_which_number_is_wrong() {
-        assertThatThrownBy(() -> Machines.BLUEPRINT.wire().input(0, 0, 0, 7))
+        assertThatThrownBy(() -> ScriptedGroup.BLUEPRINT.wire().input(0, 0, 0, 7))
                 .hasMessage("cannot propose in instance 0; choose an instance number from 1 to 2^62");
-        assertThatThrownBy(() -> Machines.BLUEPRINT.wire().input(0, 2, 1, 7))
+        assertThatThrownBy(() -> ScriptedGroup.BLUEPRINT.wire().input(0, 2, 1, 7))
                 .hasMessage("cannot propose in group 2; the setting groups is 2, and groups are numbered from 0");
     }
 }

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class SharedInputsTest {
-    private final Machines group = new Machines();
+    private final ScriptedGroup group = new ScriptedGroup();
 
     SharedInputsTest() {
         group.sharesInputs = true;
@@ -222,7 +222,7 @@ class SharedInputsTest {
         group.sent.clear();
         group.run(1000);
         return group.sent.stream()
-                .flatMap(mail -> Machines.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true).parts().stream())
+                .flatMap(mail -> ScriptedGroup.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true).parts().stream())
                 .filter(Frame.Input.class::isInstance)
                 .count();
     }

@@ -3,7 +3,7 @@ package dev.earshot.runtime.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.runtime.node.Machines.Mail;
+import dev.earshot.runtime.node.ScriptedGroup.Mail;
 import dev.earshot.runtime.wire.Reply;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class WentBackTest {
-    private final Machines group = new Machines();
+    private final ScriptedGroup group = new ScriptedGroup();
 
     /** p0 and p1 decide instance 1 without p2. Then p0 is restored from before that, and p1 crashes. */
     private void restoreP0BehindTheBackOfP2() {

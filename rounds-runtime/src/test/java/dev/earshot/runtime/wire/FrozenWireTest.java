@@ -28,7 +28,7 @@ class FrozenWireTest {
             new Wire(IDENTITY, 3, 2, Protocol.of(ToyLastVoting<String>::new), String.class, false);
     private static final Token TOKEN = new Token(7, -9);
     private static final Frame.Hello HELLO = new Frame.Hello(new Token(3, 4), TEXT, 11, 13, 500);
-    private static final Stamp STAMP = new Stamp(-5, 70);
+    private static final JournalStamp STAMP = new JournalStamp(-5, 70);
     private static final Frame.Input INPUT = new Frame.Input(2, 1, 301, "d");
 
     private static byte[] frozen(int version, String name) throws IOException {
@@ -61,13 +61,13 @@ class FrozenWireTest {
 
     @Test
     void hellos() throws IOException {
-        Trailer trailer = new Trailer(
+        HelloTrailer trailer = new HelloTrailer(
                 2,
                 IDENTITY,
-                new Mark(4, -5, 70),
+                new JournalPoint(4, -5, 70),
                 13,
-                new Mark(1, 21, 30),
-                Optional.of(new Mark(3, 23, 60)),
+                new JournalPoint(1, 21, 30),
+                Optional.of(new JournalPoint(3, 23, 60)),
                 demanded(),
                 PidSet.of(Pid.of(2)));
 
@@ -80,8 +80,8 @@ class FrozenWireTest {
     void a_hello_of_a_later_version_is_read_without_its_unknown_entries() throws IOException {
         byte[] later = HexFormat.of().parseHex(HexFormat.of().formatHex(frozen(2, "hello")) + "7e04abcd" + "020206");
 
-        Trailer trailer =
-                (Trailer) WIRE.read(later, (from, token) -> true).parts().get(1);
+        HelloTrailer trailer =
+                (HelloTrailer) WIRE.read(later, (from, token) -> true).parts().get(1);
 
         assertThat(trailer.version()).isEqualTo(3);
         assertThat(trailer.demanded()).isEqualTo(demanded());
@@ -108,9 +108,9 @@ class FrozenWireTest {
         assertThat(parts(3, "recap"))
                 .containsExactly(
                         STAMP,
-                        new Recap.Question(demanded().complement()),
-                        new Recap.Result(301, "d"),
-                        new Recap.Answer(InstanceSet.exact(301, 301), demanded(), InstanceSet.upTo(3), 40));
+                        new CatchUpMessage.Question(demanded().complement()),
+                        new CatchUpMessage.Result(301, "d"),
+                        new CatchUpMessage.Answer(InstanceSet.exact(301, 301), demanded(), InstanceSet.upTo(3), 40));
     }
 
     @Test
@@ -148,12 +148,12 @@ class FrozenWireTest {
         AdmissionState second = new AdmissionState(
                 11,
                 demanded(),
-                List.of(new Mark(3, 23, 60), new Mark(4, -5, 70)),
+                List.of(new JournalPoint(3, 23, 60), new JournalPoint(4, -5, 70)),
                 "",
-                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new Mark(1, 21, 30), 4)));
+                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new JournalPoint(1, 21, 30), 4)));
 
         assertThat(first.peers().get(1))
-                .isEqualTo(new AdmissionState.Peer(13, InstanceSet.upTo(500), List.of(11L), Mark.NONE, 0));
+                .isEqualTo(new AdmissionState.Peer(13, InstanceSet.upTo(500), List.of(11L), JournalPoint.NONE, 0));
         assertThat(first.bytes(false)).isEqualTo(frozen(1, "admission"));
         assertThat(AdmissionState.read(frozen(2, "admission"))).isEqualTo(second);
         assertThat(second.bytes(true)).isEqualTo(frozen(2, "admission"));

@@ -48,12 +48,12 @@ class WireTest {
 
     private byte[] frame(List<Frame.Part> parts) {
         ByteWriter out = new ByteWriter();
-        if (!parts.isEmpty() && parts.get(0) instanceof Stamp stamp) {
+        if (!parts.isEmpty() && parts.get(0) instanceof JournalStamp stamp) {
             Wire.writeHeader(1, TOKEN, stamp, out);
         } else {
             Wire.writeHeader(1, TOKEN, out);
         }
-        parts.stream().filter(part -> !(part instanceof Stamp)).forEach(part -> wire.write(part, out));
+        parts.stream().filter(part -> !(part instanceof JournalStamp)).forEach(part -> wire.write(part, out));
         return out.take();
     }
 
@@ -77,11 +77,12 @@ class WireTest {
         run.settle();
         frames.add(frame(List.of(wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(new Frame.Hello(TOKEN, "who", 1, 2, 3))));
-        Mark mark = new Mark(2, -5, 70);
-        frames.add(frame(List.of(new Stamp(-5, 70), wire.input(0, 0, 5, VALUE))));
+        JournalPoint mark = new JournalPoint(2, -5, 70);
+        frames.add(frame(List.of(new JournalStamp(-5, 70), wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(
                 new Frame.Hello(TOKEN, "who", 1, 2, 3),
-                new Trailer(2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
+                new HelloTrailer(
+                        2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
         return frames;
     }
 

@@ -1,6 +1,6 @@
 package dev.earshot.specs.diagram;
 
-import static dev.earshot.specs.diagram.Xml.escaped;
+import static dev.earshot.specs.diagram.XmlEscaper.escaped;
 
 import dev.earshot.specs.Pid;
 import java.util.ArrayList;
@@ -16,20 +16,20 @@ import java.util.stream.Collectors;
  */
 public final class RunPage {
     /** The style of a {@link #fragment}. */
-    public static final String CSS = Diagram.CSS + Xml.resource("stepper.css");
+    public static final String CSS = SpaceTimeSvg.CSS + XmlEscaper.resource("stepper.css");
 
     /** A wider diagram scrolls instead of shrinking. */
     private static final int WIDEST = 1250;
 
     private final RunView run;
-    private final Window window;
+    private final StepRange window;
     private final String id;
     private final StringBuilder out = new StringBuilder();
 
-    private RunPage(RunView run, Window window, String id) {
+    private RunPage(RunView run, StepRange window, String id) {
         this.run = run;
         this.window = window.within(run);
-        this.id = Xml.attribute(id);
+        this.id = XmlEscaper.attribute(id);
     }
 
     /**
@@ -37,9 +37,9 @@ public final class RunPage {
      *
      * @throws IllegalArgumentException if the window is too large to be drawn
      */
-    public static String html(RunView run, Window window) {
+    public static String html(RunView run, StepRange window) {
         RunPage page = new RunPage(run, window, "run");
-        String title = escaped(Captions.title(run));
+        String title = escaped(RunCaptions.title(run));
         String ending = run.violation()
                 .map(it -> "<p class=\"ending\">✗ <b>" + escaped(it.claim()) + "</b>: " + escaped(it.falsePart())
                         + (it.place().isEmpty() ? "" : " (" + escaped(it.place()) + ")") + "</p>\n")
@@ -71,19 +71,21 @@ public final class RunPage {
      * @param id what its ids begin with, unique on the page
      * @throws IllegalArgumentException if the window is too large to be drawn
      */
-    public static String fragment(RunView run, Window window, String id) {
+    public static String fragment(RunView run, StepRange window, String id) {
         RunPage page = new RunPage(run, window, id);
         return page.stepper(page.window.lastStep(), false);
     }
 
     private String stepper(int checked, boolean focused) {
-        Diagram.Strips diagram = Diagram.strips(run, window);
+        SpaceTimeSvg.Strips diagram = SpaceTimeSvg.strips(run, window);
         out.append("<div class=\"earshot-run stepper").append(diagram.width() > WIDEST ? " wide" : "");
-        out.append("\" tabindex=\"-1\" role=\"radiogroup\" aria-label=\"").append(Xml.attribute(Captions.title(run)));
+        out.append("\" tabindex=\"-1\" role=\"radiogroup\" aria-label=\"")
+                .append(XmlEscaper.attribute(RunCaptions.title(run)));
         out.append("\">\n<p class=\"note\">").append(part());
         out.append("Click a round, then step with the arrow keys.</p>\n").append(diagram.legend());
         for (int i = window.firstStep(); i <= window.lastStep(); i++) {
-            String name = Xml.attribute(Captions.heading(run, run.steps().get(i)));
+            String name =
+                    XmlEscaper.attribute(RunCaptions.heading(run, run.steps().get(i)));
             out.append("<label class=\"turn\"><input type=\"radio\" name=\"%s\" id=\"%s-%s\" aria-label=\"%s\""
                     .formatted(id, id, i, name));
             out.append(" aria-describedby=\"%s-%s-shown\"".formatted(id, i));
@@ -110,7 +112,7 @@ public final class RunPage {
     }
 
     private void panel(int index) {
-        Step step = run.steps().get(index);
+        RunStep step = run.steps().get(index);
         out.append("<div class=\"panel\" id=\"%s-%s-shown\"><p class=\"controls\">".formatted(id, index));
         button("first", index, window.firstStep());
         button("back", index, index - 1);
@@ -122,7 +124,7 @@ public final class RunPage {
         out.append("</div>\n");
     }
 
-    private String title(Step step) {
+    private String title(RunStep step) {
         if (step.heardOf().isEmpty()) {
             return run.schedule().start().isEmpty() ? "The initial state" : "The first state";
         }
@@ -137,7 +139,7 @@ public final class RunPage {
     /** @param cells by process, as HTML */
     private record Column(String title, List<String> cells) {}
 
-    private Column column(String title, Step step, Function<Cell, String> html) {
+    private Column column(String title, RunStep step, Function<ProcessStep, String> html) {
         List<String> cells = new ArrayList<>();
         window.processes().forEach(p -> cells.add(html.apply(step.cells().get(p.index()))));
         return new Column(title, cells);
@@ -145,7 +147,7 @@ public final class RunPage {
 
     /** A row for each process, without the columns that would be empty. */
     private void table(int index) {
-        Step step = run.steps().get(index);
+        RunStep step = run.steps().get(index);
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < run.fields().size(); i++) {
             int field = i;
@@ -154,10 +156,10 @@ public final class RunPage {
         if (run.source() == RunView.Source.OUTPUTTING) {
             columns.add(column("output", step, cell -> escaped(cell.output().orElse(""))));
         }
-        columns.add(column("sent", step, cell -> escaped(String.join("; ", Captions.sent(run, cell)))));
+        columns.add(column("sent", step, cell -> escaped(String.join("; ", RunCaptions.sent(run, cell)))));
         step.heardOf()
                 .ifPresent(sets -> columns.add(column("heard of", step, cell -> {
-                    String heard = Captions.processes(sets.of(cell.process()), run.n());
+                    String heard = RunCaptions.processes(sets.of(cell.process()), run.n());
                     return step.hasStopped(cell.process()) ? "stopped" : heard.isEmpty() ? "none" : heard;
                 })));
         columns.add(column("events", step, cell -> escaped(String.join("; ", events(step, cell)))));
@@ -178,18 +180,18 @@ public final class RunPage {
         out.append("</tbody></table>\n");
     }
 
-    private List<String> events(Step step, Cell cell) {
+    private List<String> events(RunStep step, ProcessStep cell) {
         List<String> events = new ArrayList<>();
         if (run.source() != RunView.Source.STATES_ONLY) {
-            events.addAll(Captions.received(run, step, cell.process()));
+            events.addAll(RunCaptions.received(run, step, cell.process()));
         }
-        events.addAll(Captions.altered(run, step, cell.process()));
-        Captions.coins(cell).ifPresent(events::add);
-        Captions.thrown(cell).ifPresent(events::add);
+        events.addAll(RunCaptions.altered(run, step, cell.process()));
+        RunCaptions.coins(cell).ifPresent(events::add);
+        RunCaptions.thrown(cell).ifPresent(events::add);
         return events;
     }
 
-    private String value(int index, Cell cell, int field) {
+    private String value(int index, ProcessStep cell, int field) {
         if (cell.values().isEmpty()) {
             return "";
         }
@@ -197,12 +199,13 @@ public final class RunPage {
         if (index == 0 || !cell.changed().contains(field)) {
             return now;
         }
-        Cell before = run.steps().get(index - 1).cells().get(cell.process().index());
+        ProcessStep before =
+                run.steps().get(index - 1).cells().get(cell.process().index());
         return "<mark>" + escaped(before.values().get(field)) + " → <b>" + now + "</b></mark>";
     }
 
     /** What is broken comes first, with its reason. */
-    private void truths(Step step) {
+    private void truths(RunStep step) {
         if (!step.truths().isEmpty()) {
             out.append(step.truths().stream()
                     .sorted(Comparator.comparing(truth -> !truth.isBroken()))
@@ -211,13 +214,13 @@ public final class RunPage {
         }
     }
 
-    private static String truth(Truth truth) {
+    private static String truth(ClaimEvaluation truth) {
         String value = truth.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         String name = escaped(truth.name()) + " <i>" + truth.kind() + ", " + value + "</i>";
         if (truth.isBroken()) {
             return "<li class=\"broken\">✗ " + name + " <i>" + escaped(truth.place()) + "</i><div>"
                     + escaped(truth.detail()) + "</div></li>";
         }
-        return (truth.status() == Truth.Status.TRUE ? "<li class=\"holds\">✓ " : "<li>– ") + name + "</li>";
+        return (truth.status() == ClaimEvaluation.Status.TRUE ? "<li class=\"holds\">✓ " : "<li>– ") + name + "</li>";
     }
 }

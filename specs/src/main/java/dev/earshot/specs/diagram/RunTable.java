@@ -41,20 +41,20 @@ public final class RunTable {
         List<String> lines(int width, Half half) {
             List<String> parts = new ArrayList<>(half == Half.UPDATE ? List.of() : sent);
             if (half == Half.SEND) {
-                return Captions.flowed(parts, THEN, width);
+                return RunCaptions.flowed(parts, THEN, width);
             }
             parts.addAll(events);
-            parts.addAll(Captions.flowed(changes, " ", width));
+            parts.addAll(RunCaptions.flowed(changes, " ", width));
             parts.addAll(results);
-            return Captions.flowed(parts, THEN, width);
+            return RunCaptions.flowed(parts, THEN, width);
         }
     }
 
     private final RunView run;
-    private final Window window;
+    private final StepRange window;
     private final Optional<Violation> marked;
 
-    private RunTable(RunView run, Window window, Optional<Violation> marked) {
+    private RunTable(RunView run, StepRange window, Optional<Violation> marked) {
         this.marked = marked;
         this.run = run;
         this.window = window;
@@ -63,15 +63,15 @@ public final class RunTable {
     /** The whole run of a trace. Lines are indented by two, and the last one is ended. */
     public static String of(Trace trace) {
         RunView run = RunView.of(trace);
-        return of(run, Window.all(run), FirstBreak.of(trace));
+        return of(run, StepRange.all(run), EarliestViolation.of(trace));
     }
 
     /** A part of a run. */
-    public static String of(RunView run, Window window) {
+    public static String of(RunView run, StepRange window) {
         return of(run, window, Optional.empty());
     }
 
-    private static String of(RunView run, Window window, Optional<Violation> marked) {
+    private static String of(RunView run, StepRange window, Optional<Violation> marked) {
         RunTable table = new RunTable(run, window.within(run), marked);
         return table.columns().orElseGet(table::list);
     }
@@ -89,7 +89,7 @@ public final class RunTable {
         int gutter = "round".length();
         for (int i = window.firstStep(); i <= window.lastStep(); i++) {
             for (String line : heading(i)) {
-                gutter = Math.max(gutter, Captions.width(line));
+                gutter = Math.max(gutter, RunCaptions.width(line));
             }
         }
         int most = (WIDTH - 2 - gutter) / count - BAR.length();
@@ -97,7 +97,7 @@ public final class RunTable {
         window.processes().forEach(p -> header.add(p.toString()));
         List<List<String>> rows = new ArrayList<>(List.of(header));
         Map<Integer, String> marks = new HashMap<>();
-        Shared<String> shared = new Shared<>();
+        ValueInterner<String> shared = new ValueInterner<>();
         int[] widths = new int[count + 1];
         for (int i = window.firstStep(), measured = 0; i <= window.lastStep(); i++) {
             rows(i, most)
@@ -109,7 +109,7 @@ public final class RunTable {
             for (; measured < rows.size(); measured++) {
                 for (int column = 0; column <= count; column++) {
                     widths[column] = Math.max(
-                            widths[column], Captions.width(rows.get(measured).get(column)));
+                            widths[column], RunCaptions.width(rows.get(measured).get(column)));
                 }
             }
             if (2 + Arrays.stream(widths).sum() + count * BAR.length() > WIDTH) {
@@ -121,7 +121,7 @@ public final class RunTable {
             List<String> row = rows.get(i);
             StringJoiner line = new StringJoiner(BAR, "  ", "");
             for (int column = 0; column <= count; column++) {
-                line.add(row.get(column) + " ".repeat(widths[column] - Captions.width(row.get(column))));
+                line.add(row.get(column) + " ".repeat(widths[column] - RunCaptions.width(row.get(column))));
             }
             text.append(line.toString().stripTrailing()).append('\n').append(marks.getOrDefault(i, ""));
         }
@@ -179,32 +179,34 @@ public final class RunTable {
 
     /** The coordinator is named where it changes, and at the start of each phase. */
     private List<String> heading(int index) {
-        Step step = run.steps().get(index);
+        RunStep step = run.steps().get(index);
         boolean named = !step.coordinators().isEmpty()
                 && (step.startsPhase()
                         || index == window.firstStep()
                         || !step.coordinators()
                                 .equals(run.steps().get(index - 1).coordinators()));
-        String heading = Captions.heading(run, step);
+        String heading = RunCaptions.heading(run, step);
         return named
-                ? List.of(heading, "  coord " + Captions.processes(step.coordinators(), run.n()))
+                ? List.of(heading, "  coord " + RunCaptions.processes(step.coordinators(), run.n()))
                 : List.of(heading);
     }
 
     private Entry entry(int index, Pid p) {
-        Step step = run.steps().get(index);
-        Cell cell = step.cells().get(p.index());
-        List<String> events = new ArrayList<>(Captions.received(run, step, p));
-        events.addAll(Captions.altered(run, step, p));
-        Captions.coins(cell).ifPresent(events::add);
+        RunStep step = run.steps().get(index);
+        ProcessStep cell = step.cells().get(p.index());
+        List<String> events = new ArrayList<>(RunCaptions.received(run, step, p));
+        events.addAll(RunCaptions.altered(run, step, p));
+        RunCaptions.coins(cell).ifPresent(events::add);
         List<String> results = new ArrayList<>();
-        Captions.output(run, cell).ifPresent(results::add);
+        RunCaptions.output(run, cell).ifPresent(results::add);
         // the reason is told above the table
         cell.thrown().ifPresent(what -> results.add("throws " + what.split(":", 2)[0]));
         return new Entry(
-                Captions.sent(run, cell).stream().map(sent -> "sends " + sent).toList(),
+                RunCaptions.sent(run, cell).stream()
+                        .map(sent -> "sends " + sent)
+                        .toList(),
                 events,
-                Captions.changes(run, step, cell),
+                RunCaptions.changes(run, step, cell),
                 results);
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.IntConsumer;
 public record RunView(
         Schedule schedule,
         List<String> fields,
-        List<Step> steps,
+        List<RunStep> steps,
         Optional<Violation> violation,
         Source source,
         boolean synchronous) {
@@ -62,7 +62,7 @@ public record RunView(
     public static <P extends RoundProcess<?, ?>> RunView execute(
             Protocol<P> protocol, Schedule schedule, IntConsumer beginning) {
         beginning.accept(0);
-        return new Recorder<>(protocol, schedule, true).view(Optional.empty(), beginning);
+        return new RunViewRecorder<>(protocol, schedule, true).view(Optional.empty(), beginning);
     }
 
     /** The run of a trace, without truths. It is executed again for its messages. */
@@ -89,14 +89,14 @@ public record RunView(
                 .filter(protocol ->
                         trace.violation().filter(Violation::isIndeterminate).isEmpty())
                 .flatMap(protocol -> repeated(protocol, trace, truths))
-                .orElseGet(() -> StatesOnly.view(algorithm, trace, rounds));
+                .orElseGet(() -> StatesOnlyView.view(algorithm, trace, rounds));
     }
 
     /** Empty if the code does something else this time, since its messages would be those of another run. */
     private static <P extends RoundProcess<?, ?>> Optional<RunView> repeated(
             Protocol<P> protocol, Trace trace, boolean truths) {
         try {
-            Recorder<P> recorder = new Recorder<>(protocol, trace.schedule(), truths);
+            RunViewRecorder<P> recorder = new RunViewRecorder<>(protocol, trace.schedule(), truths);
             RunView view = recorder.view(trace.violation(), step -> {});
             return recorder.repeats(trace) ? Optional.of(view) : Optional.empty();
         } catch (ProtocolException | Lockstep.Unalterable e) {

@@ -21,6 +21,6 @@ public final class SpaceTimeDiagram {
      */
     public static <P extends RoundProcess<?, ?>> String of(Protocol<P> protocol, Trace trace) {
         RunView run = RunView.of(protocol, trace);
-        return Diagram.file(run, Window.all(run));
+        return SpaceTimeSvg.file(run, StepRange.all(run));
     }
 }

@@ -3,13 +3,13 @@ package dev.earshot.specs.itf;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.RecordClass;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Comparators;
-import dev.earshot.specs.values.Container;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.specs.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,13 +24,13 @@ final class Decoding {
     private final Expect expect;
     private final int n;
 
-    private final Comparators comparators;
+    private final ComparatorRegistry comparators;
 
     Decoding(Expect expect, int n) {
-        this(expect, n, Comparators.STANDARD);
+        this(expect, n, ComparatorRegistry.STANDARD);
     }
 
-    Decoding(Expect expect, int n, Comparators comparators) {
+    Decoding(Expect expect, int n, ComparatorRegistry comparators) {
         this.comparators = comparators;
         this.expect = expect;
         this.n = n;
@@ -39,8 +39,8 @@ final class Decoding {
     /** The value of the type that the expression denotes. */
     Object value(Json json, ValueType type) {
         if (isNone(json, type)) {
-            return type.kind() == Kind.OPTIONAL || type.kind() == Kind.OPTIONAL_NUMBER
-                    ? Parts.make(type, new Object[0])
+            return type.kind() == ValueKind.OPTIONAL || type.kind() == ValueKind.OPTIONAL_NUMBER
+                    ? CompositeValues.make(type, new Object[0])
                     : null;
         }
         return switch (type.kind()) {
@@ -61,13 +61,14 @@ final class Decoding {
                 Optional.of(Optional.ofNullable(value(tagged(json, "Some"), type.content()))
                         .orElseThrow(() -> expect.failed(json, "an option holds None, which is no value")));
             case PID_MAP -> map(json, type.content());
-            case OPTIONAL_NUMBER -> Parts.make(type, new Object[] {value(tagged(json, "Some"), type.content())});
+            case OPTIONAL_NUMBER ->
+                CompositeValues.make(type, new Object[] {value(tagged(json, "Some"), type.content())});
             case LIST, SET, MAP, COLLECTION, ARRAY -> container(json, type);
             case RECORD, OBJECT -> record(json, type);
             case SEALED -> alternative(json, type);
             case VARIABLE -> ofKind(json);
             case VOID, OTHER -> {
-                Optional<Textual> textual = Textual.of(type.raw());
+                Optional<StringLikeType> textual = StringLikeType.of(type.raw());
                 if (textual.isPresent()) {
                     yield expect.textual(json, textual.get());
                 }
@@ -86,12 +87,12 @@ final class Decoding {
         }
         boolean holdsTuple = ((Json.Record) json).members().get("value") instanceof Json.Record value
                 && value.members().containsKey("#tup");
-        List<ValueType> types = type.kind() == Kind.SEALED ? type.alternatives() : List.of(type);
+        List<ValueType> types = type.kind() == ValueKind.SEALED ? type.alternatives() : List.of(type);
         return holdsTuple || types.stream().noneMatch(Decoding::mayHaveTagNone);
     }
 
     private static boolean mayHaveTagNone(ValueType type) {
-        return type.kind() == Kind.RECORD
+        return type.kind() == ValueKind.RECORD
                 && (type.raw().getSimpleName().equals("None")
                         || type.components().stream()
                                 .anyMatch(each -> each.name().equals("tag")));
@@ -113,19 +114,20 @@ final class Decoding {
     private Object container(Json json, ValueType type) {
         Json form = json instanceof Json.Record record ? record.members().get("#form") : null;
         Json plain = form == null ? json : expect.member((Json.Record) json, "value");
-        boolean isSet = type.kind() == Kind.SET || type.kind() == Kind.COLLECTION && plain instanceof Json.Record;
-        List<Json> items = type.kind() == Kind.MAP
+        boolean isSet =
+                type.kind() == ValueKind.SET || type.kind() == ValueKind.COLLECTION && plain instanceof Json.Record;
+        List<Json> items = type.kind() == ValueKind.MAP
                 ? keysAndValues(plain)
                 : expect.array(isSet ? expect.member(expect.object(plain, "a set"), "#set") : plain, "the elements");
         Object[] parts = new Object[items.size()];
-        Arrays.setAll(parts, i -> value(items.get(i), Parts.type(type, i)));
+        Arrays.setAll(parts, i -> value(items.get(i), CompositeValues.type(type, i)));
         try {
-            if (type.kind() == Kind.ARRAY) {
-                return Parts.make(type, parts);
+            if (type.kind() == ValueKind.ARRAY) {
+                return CompositeValues.make(type, parts);
             }
-            Container container = form == null
-                    ? Container.defaultOf(type, isSet)
-                    : Container.named(expect.string(form, "a kind of collection"), comparators);
+            CollectionTraits container = form == null
+                    ? CollectionTraits.defaultOf(type, isSet)
+                    : CollectionTraits.named(expect.string(form, "a kind of collection"), comparators);
             return container.makeExactly(type, parts);
         } catch (IllegalArgumentException e) {
             throw expect.failed(json, e.getMessage());
@@ -157,7 +159,7 @@ final class Decoding {
     private Object alternative(Json json, ValueType sealed) {
         MalformedFileException failure = null;
         for (ValueType alternative : sealed.alternatives()) {
-            if (alternative.kind() == Kind.ENUM
+            if (alternative.kind() == ValueKind.ENUM
                     ? json instanceof Json.Text
                     : isTagged(json, alternative.raw().getSimpleName())) {
                 try {
@@ -179,14 +181,14 @@ final class Decoding {
         Object[] parts = type.components().stream()
                 .map(each -> value(expect.member(object, each.name()), each.type()))
                 .toArray();
-        if (type.kind() == Kind.OBJECT) {
-            return Parts.make(type, parts);
+        if (type.kind() == ValueKind.OBJECT) {
+            return CompositeValues.make(type, parts);
         }
-        RecordClass records = RecordClass.of(type.raw());
+        RecordReflection records = RecordReflection.of(type.raw());
         try {
             // a constructor may normalise; one that changes its own results would not give back what was written
             return records.makeExactly(records.parts(records.make(parts)), Content::differ);
-        } catch (RecordClass.Rejected e) {
+        } catch (RecordReflection.Rejected e) {
             throw expect.failed(
                     content,
                     "no " + name + " can be made of this: " + (e.getCause() == null ? e.getMessage() : e.getCause()));

@@ -3,13 +3,13 @@ package dev.earshot.specs.itf;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.StateFields;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.values.Comparators;
-import dev.earshot.specs.values.Container;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.types.ValueKind;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.specs.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,21 +29,21 @@ final class Encoding {
 
     private final boolean opaque;
     /** Null unless collections say how they are implemented. */
-    private final Comparators comparators;
+    private final ComparatorRegistry comparators;
 
-    private Encoding(boolean opaque, Comparators comparators) {
+    private Encoding(boolean opaque, ComparatorRegistry comparators) {
         this.opaque = opaque;
         this.comparators = comparators;
     }
 
     /** For values that a replay must rebuild. */
     static Encoding exact(Protocol<?> protocol) {
-        return new Encoding(false, Inside.comparators(protocol));
+        return new Encoding(false, ProtocolStructure.comparators(protocol));
     }
 
     /** Whether versions 1 to 3 have no notation for this kind of value. */
     static boolean isNew(Object value) {
-        return Parts.isComposite(value)
+        return CompositeValues.isComposite(value)
                 && !(value instanceof Record || value instanceof Optional<?> || value instanceof PidMap<?>);
     }
 
@@ -63,9 +63,9 @@ final class Encoding {
         if (opaque && isNew(value)) {
             return Json.record("#unserializable", Json.text(String.valueOf(value)));
         }
-        return switch (Kind.of(value.getClass())) {
+        return switch (ValueKind.of(value.getClass())) {
             case OPTIONAL, OPTIONAL_NUMBER ->
-                Stream.of(Parts.of(value))
+                Stream.of(CompositeValues.of(value))
                         .map(it -> tagged("Some", value(it)))
                         .findAny()
                         .orElseGet(Encoding::none);
@@ -77,14 +77,14 @@ final class Encoding {
             case PID_SET -> set((PidSet) value);
             case RECORD, OBJECT -> record(value);
             default ->
-                Parts.isComposite(value)
+                CompositeValues.isComposite(value)
                         ? container(value)
                         : Json.record("#unserializable", Json.text(StateFields.show(value)));
         };
     }
 
     private Json container(Object value) {
-        List<Json> parts = Stream.of(Parts.of(value)).map(this::value).toList();
+        List<Json> parts = Stream.of(CompositeValues.of(value)).map(this::value).toList();
         Json plain = Json.array(parts);
         if (value instanceof Map<?, ?> map) {
             plain = Json.record(
@@ -97,11 +97,11 @@ final class Encoding {
         }
         if (comparators == null
                 || value.getClass().isArray()
-                || Container.of(value).isUsual()) {
+                || CollectionTraits.of(value).isUsual()) {
             return plain;
         }
-        return Json.record(
-                new TreeMap<>(Map.of("#form", Json.text(Container.of(value).name(comparators)), "value", plain)));
+        return Json.record(new TreeMap<>(
+                Map.of("#form", Json.text(CollectionTraits.of(value).name(comparators)), "value", plain)));
     }
 
     private Json map(PidMap<?> map) {
@@ -131,10 +131,10 @@ final class Encoding {
     }
 
     private Json record(Object record) {
-        Object[] parts = Parts.of(record);
+        Object[] parts = CompositeValues.of(record);
         Map<String, Json> members = new LinkedHashMap<>();
         for (int i = 0; i < parts.length; i++) {
-            members.put(Parts.name(record.getClass(), i), value(parts[i]));
+            members.put(CompositeValues.name(record.getClass(), i), value(parts[i]));
         }
         Json plain = Json.record(members);
         return isTagged(record.getClass()) ? tagged(record.getClass().getSimpleName(), plain) : plain;

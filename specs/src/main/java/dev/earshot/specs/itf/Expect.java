@@ -2,7 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.StringLikeType;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,7 +96,7 @@ record Expect(String file) {
         throw instead(json, "a number such as {\"#unserializable\":\"0.5\"}");
     }
 
-    Object textual(Json json, Textual type) {
+    Object textual(Json json, StringLikeType type) {
         if (json instanceof Json.Record record && record.members().get("#unserializable") instanceof Json.Text text) {
             try {
                 return type.parse(text.value());

@@ -5,12 +5,12 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.lockstep.Inputs;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
 import java.io.IOException;
 import java.io.StringReader;
@@ -109,7 +109,7 @@ public final class ItfFile {
                 first,
                 variables(expect.member(file, "vars")),
                 written == ItfWriter.VERSION_WITH_TAGS || replay.members().containsKey("tagged")
-                        ? VarTypes::withoutTags
+                        ? ApalacheTypes::withoutTags
                         : UnaryOperator.identity());
         expect.array(expect.member(file, "states"), "the states");
         if (JsonReader.read(name, text.open(), json -> json.each("states", states::add)) == 0) {
@@ -234,26 +234,27 @@ public final class ItfFile {
         Schedule schedule =
                 new Schedule(protocol, parameters, values, coordinators, coins, transmitted(algorithm), moment);
         Recording recording = new Recording(schedule, violation, states.fields(), states.values());
-        return migration(algorithm).isPresent() ? DecisionFields.migrated(recording, algorithm) : recording;
+        return migration(algorithm).isPresent() ? DecisionFieldMigration.migrated(recording, algorithm) : recording;
     }
 
     /** How {@link #decode} adapts the recorded states to the fields of the algorithm; empty if it does not. */
     public Optional<String> migration(Protocol<?> algorithm) {
-        return untyped && DecisionFields.apply(states.fields(), algorithm)
+        return untyped && DecisionFieldMigration.apply(states.fields(), algorithm)
                 ? Optional.of("the recorded fields decided and decision are compared with the output,"
                         + " and all others by name")
                 : Optional.empty();
     }
 
     private Decoding decoding(Protocol<?> algorithm) {
-        return new Decoding(expect, n(), Inside.comparators(algorithm));
+        return new Decoding(expect, n(), ProtocolStructure.comparators(algorithm));
     }
 
     private Object input(Json json, Protocol<?> algorithm) {
         Inputs inputs = algorithm.inputs();
         return inputs.isReadable()
                 ? inputs.parse(expect.inputText(json))
-                : decoding(algorithm).value(json, Scope.of(algorithm.type()).input());
+                : decoding(algorithm)
+                        .value(json, TypeResolver.of(algorithm.type()).input());
     }
 
     /** The heard-of sets of the rounds with the messages that arrived altered, which are of the rounds' types. */
@@ -262,7 +263,7 @@ public final class ItfFile {
         if (altered.isEmpty()) {
             return rounds;
         }
-        Scope scope = Scope.of(algorithm.type());
+        TypeResolver scope = TypeResolver.of(algorithm.type());
         Decoding decoding = decoding(algorithm);
         List<HeardOfSets> sets = new ArrayList<>(rounds);
         for (Json json : altered) {
@@ -271,7 +272,7 @@ public final class ItfFile {
             int kind = algorithm.roundOrder().place(round);
             Object message = decoding.value(
                     expect.member(one, "message"),
-                    Inside.messages(algorithm, scope).get(kind));
+                    ProtocolStructure.messages(algorithm, scope).get(kind));
             HeardOfSets before = sets.get(round - first);
             List<HeardOfSets.Altered> messages = new ArrayList<>(before.altered());
             try {
@@ -316,14 +317,14 @@ public final class ItfFile {
     /** The values of state fields, by process and field. */
     private List<List<Object>> processes(Json.Record state, Protocol<?> algorithm) {
         Decoding decoding = decoding(algorithm);
-        Scope scope = Scope.of(algorithm.type());
+        TypeResolver scope = TypeResolver.of(algorithm.type());
         List<String> names = ItfWriter.variables(algorithm.fields().names());
         List<List<Object>> processes = new ArrayList<>();
         for (int p = 0; p < n(); p++) {
             processes.add(new ArrayList<>());
         }
         for (int field = 0; field < algorithm.fields().fields().size(); field++) {
-            ValueType type = Inside.fields(algorithm, scope).get(field);
+            ValueType type = ProtocolStructure.fields(algorithm, scope).get(field);
             Json json = expect.member(state, names.get(ItfWriter.RESERVED.size() + field));
             Map<Pid, Json> values = expect.map(json, n());
             expect.allOf(json, values, n());

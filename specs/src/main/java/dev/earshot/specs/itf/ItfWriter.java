@@ -5,16 +5,16 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ public final class ItfWriter {
         RoundOrder order = protocol.roundOrder();
         List<String> variables = variables(fields);
         Map<String, Json> file = new LinkedHashMap<>();
-        List<VarTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);
+        List<ApalacheTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);
         file.put(
                 "#meta",
                 meta(protocol, schedule, violation, variables, types, tagged, hasCollections(schedule, states)));
@@ -133,15 +133,15 @@ public final class ItfWriter {
                 .flatMap(round -> round.altered().stream())
                 .map(HeardOfSets.Altered::message);
         return Stream.concat(Stream.concat(schedule.inputs().stream(), messages), fields)
-                .anyMatch(value -> Parts.any(value, Encoding::isNew));
+                .anyMatch(value -> CompositeValues.any(value, Encoding::isNew));
     }
 
-    private static List<VarTypes.Field> types(
+    private static List<ApalacheTypes.Field> types(
             Protocol<?> protocol, Schedule schedule, List<List<List<Object>>> states, boolean tagged) {
-        Scope scope = Scope.of(protocol.type());
-        VarTypes typing = new VarTypes(scope.input(), schedule.inputs(), tagged);
-        List<VarTypes.Field> types = new ArrayList<>();
-        for (ValueType field : Inside.fields(protocol, scope)) {
+        TypeResolver scope = TypeResolver.of(protocol.type());
+        ApalacheTypes typing = new ApalacheTypes(scope.input(), schedule.inputs(), tagged);
+        List<ApalacheTypes.Field> types = new ArrayList<>();
+        for (ValueType field : ProtocolStructure.fields(protocol, scope)) {
             types.add(typing.field(field, valuesOf(types.size(), states)));
         }
         return types;
@@ -154,7 +154,7 @@ public final class ItfWriter {
                 .toList();
     }
 
-    private static Json varTypes(List<String> variables, List<VarTypes.Field> fields) {
+    private static Json varTypes(List<String> variables, List<ApalacheTypes.Field> fields) {
         List<String> types = new ArrayList<>(List.of("Int", "Int", "Str -> Set(Str)"));
         fields.forEach(type -> types.add("Str -> " + type.type()));
         Map<String, Json> named = new LinkedHashMap<>();
@@ -214,7 +214,7 @@ public final class ItfWriter {
             Schedule schedule,
             Optional<Violation> violation,
             List<String> variables,
-            List<VarTypes.Field> types,
+            List<ApalacheTypes.Field> types,
             boolean tagged,
             boolean collections) {
         Encoding exact = Encoding.exact(protocol);

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the claims that were written in a class, but that {@link Specifications the rule} does not give it. A
+ * Finds the claims that were written in a class, but that {@link SpecificationLookup the rule} does not give it. A
  * specification is used if the chosen one extends or calls it, directly or through other classes.
  */
 public final class UnusedSpecifications {
@@ -43,9 +43,9 @@ public final class UnusedSpecifications {
      */
     public UnusedSpecifications(Class<?> process, List<Class<?>> rounds, Spec<?> stated) {
         this.process = process;
-        this.chosen = Specifications.all(process).stream().findFirst();
+        this.chosen = SpecificationLookup.all(process).stream().findFirst();
         Optional<Class<?>> holder = chosen.map(Class::getDeclaringClass);
-        for (Class<?> type : Specifications.hierarchy(process)) {
+        for (Class<?> type : SpecificationLookup.hierarchy(process)) {
             boolean isReplaced =
                     holder.filter(it -> it != type && type.isAssignableFrom(it)).isPresent();
             collect(type, isReplaced ? inherited : unused);
@@ -121,7 +121,7 @@ public final class UnusedSpecifications {
     private void removeUsed(Deque<Class<?>> used) {
         while (!used.isEmpty()) {
             Class<?> caller = used.remove();
-            unused.removeAll(Specifications.hierarchy(caller));
+            unused.removeAll(SpecificationLookup.hierarchy(caller));
             if (!unused.isEmpty()) {
                 for (ConstantPool pool : reachedFrom(caller).values()) {
                     unused.stream().filter(type -> calls(pool, type)).forEach(used::add);
@@ -133,7 +133,7 @@ public final class UnusedSpecifications {
     /** The classes that it uses, by name, directly or through others that deal with specifications. */
     static Map<String, ConstantPool> reachedFrom(Class<?> start) {
         Map<String, ConstantPool> reached = new HashMap<>();
-        Deque<Class<?>> open = new ArrayDeque<>(Specifications.hierarchy(start));
+        Deque<Class<?>> open = new ArrayDeque<>(SpecificationLookup.hierarchy(start));
         while (!open.isEmpty()) {
             Class<?> type = open.remove();
             if (!reached.containsKey(type.getName())) {
@@ -142,7 +142,7 @@ public final class UnusedSpecifications {
                     if (pool.mentions(SPEC)) {
                         pool.owners()
                                 .flatMap(name -> load(name, type).stream())
-                                .map(Specifications::hierarchy)
+                                .map(SpecificationLookup::hierarchy)
                                 .forEach(open::addAll);
                     }
                 });
@@ -203,8 +203,8 @@ public final class UnusedSpecifications {
     }
 
     static String remedy(Class<?> process) {
-        List<Class<?>> all = Specifications.all(process);
-        if (!Specifications.nestedIn(process).isEmpty()) {
+        List<Class<?>> all = SpecificationLookup.all(process);
+        if (!SpecificationLookup.nestedIn(process).isEmpty()) {
             return "call it from " + all.get(0).getName() + ", or move its claims there";
         }
         return "move its claims to a static class in " + process.getSimpleName() + " that implements Specification"
@@ -221,7 +221,7 @@ public final class UnusedSpecifications {
 
     /** The supertypes of a specification whose method {@code specify} it neither inherits nor calls. */
     private static Stream<Class<?>> overriddenBy(Class<?> specification) {
-        Set<Class<?>> types = Specifications.hierarchy(specification);
+        Set<Class<?>> types = SpecificationLookup.hierarchy(specification);
         Set<Class<?>> overridden = new LinkedHashSet<>();
         types.forEach(type -> implementer(type).ifPresent(overridden::add));
         implementer(specification).ifPresent(overridden::remove);

@@ -6,7 +6,7 @@ import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
-import dev.earshot.specs.parts.Placed;
+import dev.earshot.specs.parts.RoundScopedClaim;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,8 +74,9 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
         return Optional.empty();
     }
 
-    private Optional<Violation> checkReal(Claim<P> claim, Lockstep<P> run, RealStates<P> real) {
-        Predicate<RealStates.Cut<P>> holds = cut -> holds(claim, run.initial(), Optional.of(cut.before()), cut.now());
+    private Optional<Violation> checkReal(Claim<P> claim, Lockstep<P> run, ObservedStates<P> real) {
+        Predicate<ObservedStates.Cut<P>> holds =
+                cut -> holds(claim, run.initial(), Optional.of(cut.before()), cut.now());
         if (claim.kind() == Claim.Kind.REACHABLE) {
             return real.reaches(holds)
                     ? Optional.empty()
@@ -171,7 +172,7 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
         }
         List<Class<?>> rounds = protocol.rounds();
         RoundOrder order = protocol.roundOrder();
-        Placed placed = Placed.of(claim);
+        RoundScopedClaim placed = RoundScopedClaim.of(claim);
         if (placed != null) {
             return placed.isAsked(order, round);
         }

@@ -4,11 +4,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.ObjectClass;
-import dev.earshot.specs.values.Container;
+import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.types.ValueKind;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.specs.values.ContentOrder;
-import dev.earshot.specs.values.Parts;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -195,17 +195,18 @@ public final class Content {
             for (int i = 0; i < list.size(); i++) {
                 keys[i] = key(keys[i], walk);
             }
-            keys[list.size()] = Container.acceptsNull(list);
+            keys[list.size()] = CollectionTraits.acceptsNull(list);
             return new Composite(value.getClass(), Arrays.asList(keys));
         }
         Shape shape = SHAPES.get(value.getClass());
         if (shape.obstacle() != null
-                && Parts.isComposite(value)
+                && CompositeValues.isComposite(value)
                 && (shape.change() != null || changeable(value) != null)) {
-            Object[] keys = Parts.of(value);
+            Object[] keys = CompositeValues.of(value);
             Arrays.setAll(keys, i -> key(keys[i], walk));
             return new Composite(
-                    Container.isOne(value) ? Container.of(value).key() : value.getClass(), Arrays.asList(keys));
+                    CollectionTraits.isOne(value) ? CollectionTraits.of(value).key() : value.getClass(),
+                    Arrays.asList(keys));
         }
         if (shape.obstacle() != null) {
             throw refused(value, shape.obstacle());
@@ -283,8 +284,11 @@ public final class Content {
             }
             return found;
         }
-        if (!(value instanceof Record) && Container.isOne(value) && !Parts.canChange(value) && depth < DEEPEST) {
-            return changeable(Arrays.stream(Parts.of(value)).toList(), depth + 1);
+        if (!(value instanceof Record)
+                && CollectionTraits.isOne(value)
+                && !CompositeValues.canChange(value)
+                && depth < DEEPEST) {
+            return changeable(Arrays.stream(CompositeValues.of(value)).toList(), depth + 1);
         }
         Shape shape = SHAPES.get(value.getClass());
         if (shape.change() != null || depth >= DEEPEST) {
@@ -298,7 +302,7 @@ public final class Content {
 
     /** Whether the value is, or holds, a process that is not among p0 … p(n-1). */
     static boolean namesBeyond(Object value, int n) {
-        return Parts.any(
+        return CompositeValues.any(
                 value,
                 part -> part instanceof Pid pid ? pid.index() >= n : part instanceof PidSet set && set.bound() > n);
     }
@@ -312,9 +316,9 @@ public final class Content {
             return option.filter(Content::holdsNull).isPresent();
         }
         if (!(value instanceof Record)
-                && Parts.isComposite(value)
+                && CompositeValues.isComposite(value)
                 && SHAPES.get(value.getClass()).change() != null) {
-            return Parts.any(value, Objects::isNull);
+            return CompositeValues.any(value, Objects::isNull);
         }
         return value instanceof Record
                 && SHAPES.get(value.getClass()).fields().stream()
@@ -341,7 +345,7 @@ public final class Content {
                 || left != null
                         && right != null
                         && left.getClass() == right.getClass()
-                        && (Parts.areClones(left, right) || key(left).equals(key(right)));
+                        && (CompositeValues.areClones(left, right) || key(left).equals(key(right)));
     }
 
     /**
@@ -357,14 +361,17 @@ public final class Content {
         if (left == right || depth > DEEPEST || compared[0] > MOST_PARTS) {
             return false;
         }
-        if (Parts.areClones(left, right)) {
+        if (CompositeValues.areClones(left, right)) {
             return false;
         }
         if (left instanceof List<?> list && right instanceof List<?> other) {
             compared[0]++;
             return differ(list.toArray(), other.toArray(), depth, compared);
         }
-        if (!(left instanceof Record) && !isLeaf(left) && Container.isOne(left) && Container.isOne(right)) {
+        if (!(left instanceof Record)
+                && !isLeaf(left)
+                && CollectionTraits.isOne(left)
+                && CollectionTraits.isOne(right)) {
             compared[0]++;
             return left instanceof Map<?, ?> != right instanceof Map<?, ?>
                     || left instanceof Set<?> != right instanceof Set<?>
@@ -390,8 +397,8 @@ public final class Content {
             return !Objects.deepEquals(left, right);
         }
         Shape shape = SHAPES.get(type);
-        if (shape.change() != null && Kind.of(type) == Kind.OBJECT && shape.comparesIdentity()) {
-            return differ(Parts.of(left), Parts.of(right), depth, compared);
+        if (shape.change() != null && ValueKind.of(type) == ValueKind.OBJECT && shape.comparesIdentity()) {
+            return differ(CompositeValues.of(left), CompositeValues.of(right), depth, compared);
         }
         if (shape.change() != null) {
             return !shape.comparesIdentity() && sayTheyDiffer(left, right);
@@ -404,8 +411,8 @@ public final class Content {
     private static Object[] elements(Object container) {
         boolean isMap = container instanceof Map<?, ?>;
         return isMap || container instanceof Set<?>
-                ? ContentOrder.sorted(Parts.of(container), isMap)
-                : Parts.of(container);
+                ? ContentOrder.sorted(CompositeValues.of(container), isMap)
+                : CompositeValues.of(container);
     }
 
     /** What an author's {@code equals} says; nothing is known if it throws. */
@@ -460,7 +467,7 @@ public final class Content {
         if (c != Object.class && c != Record.class && !isEnum) {
             return changing(type, "is a " + c.getName() + ", which is not known to be immutable");
         }
-        if (Kind.of(type) == Kind.OBJECT && ObjectClass.of(type).canChange()) {
+        if (ValueKind.of(type) == ValueKind.OBJECT && ObjectReflection.of(type).canChange()) {
             return changing(type, "belongs to one process");
         }
         return new Shape(fields, null, !isEnum && comparesIdentity(type));

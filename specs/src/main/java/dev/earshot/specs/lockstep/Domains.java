@@ -4,15 +4,15 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.ObjectClass;
-import dev.earshot.specs.types.Place;
-import dev.earshot.specs.types.RecordClass;
-import dev.earshot.specs.types.Scope;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.types.TypePath;
+import dev.earshot.specs.types.TypeResolver;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Copier;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.values.DeepCopier;
 import dev.earshot.specs.values.SmallContainers;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
@@ -113,7 +113,7 @@ public final class Domains {
     public static List<List<Object>> ofFields(
             Protocol<?> protocol, int n, List<Object> inputs, int largest, List<Object[]> initialLocals) {
         List<Field> fields = protocol.fields().fields();
-        Scope scope = Scope.of(protocol.type());
+        TypeResolver scope = TypeResolver.of(protocol.type());
         List<List<Object>> domains = new ArrayList<>();
         for (int f = 0; f < fields.size(); f++) {
             Map<Object, Object> values = new LinkedHashMap<>();
@@ -124,7 +124,7 @@ public final class Domains {
             String owner = "field " + field.getName() + " of "
                     + field.getDeclaringClass().getSimpleName() + " holds values";
             new Domains(n, inputs, largest, null, owner, "checking invariants from every state")
-                    .of(Place.of(Inside.fields(protocol, scope).get(f)))
+                    .of(TypePath.of(ProtocolStructure.fields(protocol, scope).get(f)))
                     .forEach(value -> values.putIfAbsent(Content.key(value), value));
             domains.add(new ArrayList<>(values.values()));
         }
@@ -138,17 +138,17 @@ public final class Domains {
      * @throws IllegalArgumentException if no domain is known for the messages
      */
     public static OfMessages ofMessages(Protocol<?> protocol, int kind, int n, List<Object> inputs) {
-        Scope scope = Scope.of(protocol.type());
+        TypeResolver scope = TypeResolver.of(protocol.type());
         ValueType input = scope.input();
         String owner = "messages of " + protocol.name() + "." + protocol.roundName(kind) + " are";
         Domains small = new Domains(n, inputs, LARGEST_ALTERED, input, owner, "altering messages");
         Map<Object, Object> values = new LinkedHashMap<>();
-        ValueType type = Inside.messages(protocol, scope).get(kind);
+        ValueType type = ProtocolStructure.messages(protocol, scope).get(kind);
         try {
-            small.of(Place.of(type)).forEach(value -> values.putIfAbsent(Content.key(value), value));
+            small.of(TypePath.of(type)).forEach(value -> values.putIfAbsent(Content.key(value), value));
         } catch (Branching e) {
-            Place.of(type).expansion().ifPresent(small::unknown);
-            return new OfMessages(List.of(), false, Optional.of(small.leaves(Place.of(type))));
+            TypePath.of(type).expansion().ifPresent(small::unknown);
+            return new OfMessages(List.of(), false, Optional.of(small.leaves(TypePath.of(type))));
         }
         return new OfMessages(List.copyOf(values.values()), small.complete, Optional.empty());
     }
@@ -166,13 +166,13 @@ public final class Domains {
         List<Object> values =
                 IntStream.range(0, numbers).mapToObj(i -> (Object) i).toList();
         return new Domains(Math.min(n, MOST_INSIDE), values, numbers - 1, null, "inputs are", "making them up")
-                .of(Place.of(type)).stream()
+                .of(TypePath.of(type)).stream()
                         // a constructor may make a component null
                         .filter(input -> !Content.holdsNull(input))
                         .toList();
     }
 
-    private Leaves leaves(Place place) {
+    private Leaves leaves(TypePath place) {
         ValueType type = place.type();
         if (!leaves.containsKey(type)) {
             // for the type inside itself
@@ -187,7 +187,7 @@ public final class Domains {
         return leaves.get(type);
     }
 
-    private Leaves leavesOfParts(Place place) {
+    private Leaves leavesOfParts(TypePath place) {
         ValueType type = place.type();
         List<Leaves> parts = place.parts().stream().map(this::leaves).toList();
         return switch (type.kind()) {
@@ -217,40 +217,40 @@ public final class Domains {
     }
 
     /** A map keeps its keys. */
-    private Object replacedElements(Object container, Place place, List<Leaves> leaves, IntUnaryOperator choice) {
-        Object[] parts = Parts.of(container);
+    private Object replacedElements(Object container, TypePath place, List<Leaves> leaves, IntUnaryOperator choice) {
+        Object[] parts = CompositeValues.of(container);
         int last = leaves.size() - 1;
         for (int i = last; i < parts.length; i += leaves.size()) {
-            if (parts[i] == null && !listed.containsKey(Parts.type(place.type(), i))) {
+            if (parts[i] == null && !listed.containsKey(CompositeValues.type(place.type(), i))) {
                 throw new ProtocolException(
                         owner + " to be altered, and a " + place.type() + " holds null in one; send an Optional");
             }
             parts[i] = leaves.get(last).replaced(parts[i], choice);
         }
-        return Parts.like(container, parts);
+        return CompositeValues.like(container, parts);
     }
 
     private Object replaced(Object record, List<Leaves> components, IntUnaryOperator choice) {
-        Object[] parts = Parts.of(record);
+        Object[] parts = CompositeValues.of(record);
         for (int i = 0; i < parts.length; i++) {
             if (parts[i] == null) {
                 throw new ProtocolException(
                         owner + " to be altered, and " + record.getClass().getSimpleName() + "."
-                                + Parts.name(record.getClass(), i) + " is null in one; send an Optional");
+                                + CompositeValues.name(record.getClass(), i) + " is null in one; send an Optional");
             }
             parts[i] = components.get(i).replaced(parts[i], choice);
         }
         try {
-            return Parts.like(record, parts);
+            return CompositeValues.like(record, parts);
         } catch (IllegalArgumentException e) {
             // no message holds what the constructor refuses
             return record;
         }
     }
 
-    private List<Object> of(Place place) {
+    private List<Object> of(TypePath place) {
         if (!listed.containsKey(place.type())) {
-            Optional<Place> endless = place.recursion();
+            Optional<TypePath> endless = place.recursion();
             if (endless.isPresent()) {
                 throw new Branching(noDomain(endless.get()));
             }
@@ -259,7 +259,7 @@ public final class Domains {
         return listed.get(place.type());
     }
 
-    private List<Object> listed(Place place) {
+    private List<Object> listed(TypePath place) {
         ValueType type = place.type();
         return switch (type.kind()) {
             case BOOLEAN -> List.of(false, true);
@@ -275,10 +275,11 @@ public final class Domains {
     }
 
     /** A message keeps its shape when it is altered, unless it is a set of few possible elements. */
-    private List<Object> ofContainer(Place place) {
+    private List<Object> ofContainer(TypePath place) {
         complete = false;
         if (input != null
-                && (place.type().kind() != Kind.SET || of(place.parts().get(0)).size() > SmallContainers.FEW)) {
+                && (place.type().kind() != ValueKind.SET
+                        || of(place.parts().get(0)).size() > SmallContainers.FEW)) {
             throw new Branching(noDomain(place));
         }
         List<List<Object>> domains = place.parts().stream().map(this::of).toList();
@@ -287,12 +288,12 @@ public final class Domains {
     }
 
     /** Nothing tells which objects the code of a helper class can make, so any content is tried. */
-    private List<Object> ofObject(Place place) {
+    private List<Object> ofObject(TypePath place) {
         return !inputs.isEmpty() && place.type().raw().isInstance(inputs.get(0)) ? ofPlain(place) : ofRecord(place);
     }
 
-    private List<Object> ofPlain(Place place) {
-        Kind kind = place.type().kind();
+    private List<Object> ofPlain(TypePath place) {
+        ValueKind kind = place.type().kind();
         boolean holdsInputs = !inputs.isEmpty() && place.type().raw().isInstance(inputs.get(0));
         if (holdsInputs
                 && place.type().equals(input)
@@ -301,27 +302,27 @@ public final class Domains {
             complete = false;
             return inputs;
         }
-        if (kind == Kind.PID) {
+        if (kind == ValueKind.PID) {
             return first(n, Pid::of);
         }
-        if (kind == Kind.PID_SET) {
+        if (kind == ValueKind.PID_SET) {
             return first(small(Math.pow(2, n), place), PidSet::ofBits);
         }
         complete = false;
-        if (holdsInputs && kind != Kind.INT && kind != Kind.LONG) {
+        if (holdsInputs && kind != ValueKind.INT && kind != ValueKind.LONG) {
             return inputs;
         }
-        if (kind == Kind.STRING) {
+        if (kind == ValueKind.STRING) {
             return first(largest + 1, i -> "v" + i);
         }
-        var textual = Textual.of(place.type().raw());
+        var textual = StringLikeType.of(place.type().raw());
         if (textual.isPresent()) {
             return first(largest + 1, textual.get()::sample);
         }
-        if (kind == Kind.DOUBLE) {
+        if (kind == ValueKind.DOUBLE) {
             return first(largest + 1, i -> (double) i);
         }
-        int most = kind == Kind.BYTE ? Byte.MAX_VALUE : kind == Kind.SHORT ? Short.MAX_VALUE : largest;
+        int most = kind == ValueKind.BYTE ? Byte.MAX_VALUE : kind == ValueKind.SHORT ? Short.MAX_VALUE : largest;
         return kind.isInteger()
                 ? first(Math.min(most, largest) + 1, i -> kind.integer(BigInteger.valueOf(i)))
                 : unknown(place);
@@ -331,11 +332,11 @@ public final class Domains {
         return IntStream.range(0, count).mapToObj(value).toList();
     }
 
-    private List<Object> ofAlternatives(Place place) {
+    private List<Object> ofAlternatives(TypePath place) {
         List<Object> values = new ArrayList<>();
-        if (place.type().kind() != Kind.SEALED) {
-            values.add(Parts.make(place.type(), new Object[0]));
-            of(place.parts().get(0)).forEach(it -> values.add(Parts.make(place.type(), new Object[] {it})));
+        if (place.type().kind() != ValueKind.SEALED) {
+            values.add(CompositeValues.make(place.type(), new Object[0]));
+            of(place.parts().get(0)).forEach(it -> values.add(CompositeValues.make(place.type(), new Object[] {it})));
         } else {
             place.parts().forEach(permitted -> values.addAll(of(permitted)));
         }
@@ -343,7 +344,7 @@ public final class Domains {
     }
 
     /** All that the constructor accepts; the last component varies fastest. */
-    private List<Object> ofRecord(Place place) {
+    private List<Object> ofRecord(TypePath place) {
         List<List<Object>> domains = place.parts().stream().map(this::of).toList();
         int tuples = small(domains.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b), place);
         Class<?> type = place.type().raw();
@@ -357,9 +358,9 @@ public final class Domains {
             try {
                 values.add(
                         type.isRecord()
-                                ? RecordClass.of(type).make(parts)
-                                : Copier.tree(ObjectClass.of(type).make(parts), null));
-            } catch (RecordClass.Rejected e) {
+                                ? RecordReflection.of(type).make(parts)
+                                : DeepCopier.tree(ObjectReflection.of(type).make(parts), null));
+            } catch (RecordReflection.Rejected e) {
                 if (values.isEmpty() && tuple == tuples - 1) {
                     throw new IllegalArgumentException(
                             owner + " of type " + place.type().raw().getTypeName() + place.where()
@@ -371,7 +372,7 @@ public final class Domains {
         return values;
     }
 
-    private int small(double size, Place place) {
+    private int small(double size, TypePath place) {
         if (size > MOST_LISTED) {
             throw new Branching(
                     owner + " of type " + place.type().raw().getTypeName() + place.where() + ", which has more than "
@@ -380,14 +381,14 @@ public final class Domains {
         return (int) size;
     }
 
-    private List<Object> unknown(Place place) {
+    private List<Object> unknown(TypePath place) {
         throw new IllegalArgumentException(noDomain(place));
     }
 
-    private String noDomain(Place place) {
+    private String noDomain(TypePath place) {
         ValueType type = place.type();
         return owner + " of type "
-                + (type.kind() == Kind.VARIABLE ? type : type.raw().getTypeName()) + place.where()
+                + (type.kind() == ValueKind.VARIABLE ? type : type.raw().getTypeName()) + place.where()
                 + ", of which no small domain is known; " + purpose
                 + " takes booleans, whole numbers, enums, processes,"
                 + " the algorithm's values, and records, options and collections of these";

@@ -1,9 +1,9 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.Scope;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.types.TypeResolver;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
@@ -27,8 +27,8 @@ public final class Inputs {
 
     /** The inputs of a process class: the first type argument of {@link RoundProcess}. */
     static Inputs of(Class<?> process) {
-        ValueType input = Scope.of(process).input();
-        return input.kind() == Kind.VARIABLE
+        ValueType input = TypeResolver.of(process).input();
+        return input.kind() == ValueKind.VARIABLE
                 ? new Inputs(ValueType.of(Integer.class), Integer.class)
                 : new Inputs(
                         input, TypeArguments.of(process).get(RoundProcess.class.getTypeParameters()[0]));
@@ -63,7 +63,7 @@ public final class Inputs {
         return resolved.kind().isInteger()
                 || type == Boolean.class
                 || type == String.class
-                || Textual.of(type).isPresent()
+                || StringLikeType.of(type).isPresent()
                 || type == Void.class
                 || type.isEnum();
     }
@@ -116,7 +116,7 @@ public final class Inputs {
                 }
             }
         }
-        return Textual.of(type).orElseThrow(() -> unreadable(text)).parse(text);
+        return StringLikeType.of(type).orElseThrow(() -> unreadable(text)).parse(text);
     }
 
     private IllegalArgumentException unreadable(String text) {

@@ -51,7 +51,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     private final SharedState shared;
     private final Coordinators coordinators;
     /** Null until the first observed round. */
-    private RealStates<P> real;
+    private ObservedStates<P> real;
 
     private PidSet stopped = PidSet.empty();
     /** The stopped processes whose code threw in this round. */
@@ -221,8 +221,8 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         lost = PidSet.empty();
     }
 
-    private RealStates<P> observed() {
-        real = real == null ? new RealStates<>(this, coordinators) : real;
+    private ObservedStates<P> observed() {
+        real = real == null ? new ObservedStates<>(this, coordinators) : real;
         return real;
     }
 
@@ -359,7 +359,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     }
 
     /** What occurred in an observed run, if that differs from the current state. */
-    Optional<RealStates<P>> real() {
+    Optional<ObservedStates<P>> real() {
         return real == null || real.isLockstep() ? Optional.empty() : Optional.of(real);
     }
 

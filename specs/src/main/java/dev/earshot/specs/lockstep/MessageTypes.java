@@ -1,7 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Round;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -23,15 +23,15 @@ public final class MessageTypes {
         Resolved(Protocol<?> protocol) {
             declared = new Type[protocol.rounds().size()];
             for (int kind = 0; kind < declared.length; kind++) {
-                Map<TypeVariable<?>, Type> known =
-                        TypeArguments.of(Inside.whole(protocol).running(kind).type());
+                Map<TypeVariable<?>, Type> known = TypeArguments.of(
+                        ProtocolStructure.whole(protocol).running(kind).type());
                 known.putAll(TypeArguments.of(protocol.rounds().get(kind)));
                 declared[kind] = TypeArguments.resolved(
                         TypeArguments.resolved(Round.class.getTypeParameters()[0], known), known);
                 bindings.add(known);
             }
-            erased = Inside.whole(protocol).isSequence()
-                    ? Inside.messages(protocol, Scope.of(protocol.type())).stream()
+            erased = ProtocolStructure.whole(protocol).isSequence()
+                    ? ProtocolStructure.messages(protocol, TypeResolver.of(protocol.type())).stream()
                             .map(ValueType::raw)
                             .toArray(Class<?>[]::new)
                     : Arrays.stream(declared).map(MessageTypes::erased).toArray(Class<?>[]::new);

@@ -6,7 +6,7 @@ import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -53,7 +53,9 @@ final class Messages {
         // each receiver gets its own copy of what can be copied
         if (Content.changeable(message) != null
                 && (!protocol.copies()
-                        || Parts.any(message, part -> !Parts.isComposite(part) && Content.changeable(part) != null))) {
+                        || CompositeValues.any(
+                                message,
+                                part -> !CompositeValues.isComposite(part) && Content.changeable(part) != null))) {
             loose.putIfAbsent(message, Snapshot.of(message, protocol.type()));
         }
     }

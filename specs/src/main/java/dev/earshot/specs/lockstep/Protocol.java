@@ -3,7 +3,6 @@ package dev.earshot.specs.lockstep;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.Joint;
 import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
@@ -14,23 +13,24 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceDriver;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.RoundFields;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.loading.RoundFieldCheck;
 import dev.earshot.specs.loading.RoundNames;
-import dev.earshot.specs.loading.Specifications;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.specs.loading.UnusedSpecifications;
-import dev.earshot.specs.parts.Inherited;
-import dev.earshot.specs.parts.Part;
-import dev.earshot.specs.parts.Side;
-import dev.earshot.specs.types.Scope;
-import dev.earshot.specs.types.ValueOrder;
+import dev.earshot.specs.parts.LiftedSpec;
+import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.parts.SequenceSide;
+import dev.earshot.specs.types.TotalOrderCheck;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Ownership;
+import dev.earshot.specs.values.StateIsolation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -65,22 +65,22 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final List<String> roundNames;
     private final Map<String, Integer> parameters;
     private final Inputs inputs;
-    private final ValueOrder order;
+    private final TotalOrderCheck order;
     /** Null if nothing needs to be copied. */
-    private final Ownership ownership;
+    private final StateIsolation ownership;
 
     private final Spec<P> spec;
     private final boolean altered;
-    final Scope scope;
-    final Part whole;
+    final TypeResolver scope;
+    final SequencePart whole;
     /** None, or the two of a sequence. */
     final List<Protocol<?>> parts;
 
-    final List<Inherited<P>> inherited;
+    final List<LiftedSpec<P>> inherited;
     /** What the author has stated; null if the claims were derived from those of another protocol. */
     private final Optional<Specification<? super P>> authored;
 
-    private final Joint.Starter starter = new Starter();
+    private final SequenceDriver.Starter starter = new Starter();
 
     private final Map<String, Object> remembering = new LinkedHashMap<>();
     /** The size of the last group that the constraints allowed; each of its members asks again. */
@@ -97,8 +97,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             Supplier<P> maker,
             Optional<Specification<? super P>> specification,
             boolean isFixed,
-            Scope within,
-            List<Inherited<P>> known) {
+            TypeResolver within,
+            List<LiftedSpec<P>> known) {
         this.maker = maker;
         P sample = maker.get();
         if (sample == null || sample == maker.get()) {
@@ -107,21 +107,21 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
                     + "; it makes a new process at each call, as in Protocol.of(() -> new OneThirdRule<Integer>())");
         }
         this.type = (Class<P>) sample.getClass();
-        this.scope = within == null ? Scope.of(type) : within;
+        this.scope = within == null ? TypeResolver.of(type) : within;
         this.fields = StateFields.of(type, scope);
-        this.rounds = RoundFields.roundsOf(sample, !parameterFields(type).isEmpty(), StateFields::isStateOfRound);
+        this.rounds = RoundFieldCheck.roundsOf(sample, !parameterFields(type).isEmpty(), StateFields::isStateOfRound);
         this.roundNames = RoundNames.of(rounds);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
-        this.order = new ValueOrder(type);
+        this.order = new TotalOrderCheck(type);
         this.ownership = fields.ownership(type, scope, rounds);
         this.spec = new Spec<>(rounds);
-        this.whole = Part.of(sample);
-        this.parts = whole.isSequence() ? List.of(part(Side.FIRST), part(Side.SECOND)) : List.of();
+        this.whole = SequencePart.of(sample);
+        this.parts = whole.isSequence() ? List.of(part(SequenceSide.FIRST), part(SequenceSide.SECOND)) : List.of();
         this.authored = known == null ? specification : null;
         this.inherited = known == null ? inherit() : known;
         Optional<Specification<? super P>> chosen =
-                specification.or(() -> Specifications.of(type).map(Protocol::<P>specification));
+                specification.or(() -> SpecificationLookup.of(type).map(Protocol::<P>specification));
         chosen.ifPresent(it -> ((Specification<P>) it).specify(spec));
         if (specification.isEmpty() && chosen.isPresent()) {
             UnusedSpecifications.refuse(type, spec, new UnusedSpecifications(type, rounds, spec).slips());
@@ -144,7 +144,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         spec.terminations().forEach(GoodPhases::links);
     }
 
-    private Protocol<?> part(Side side) {
+    private Protocol<?> part(SequenceSide side) {
         ValueType declared = side.type(scope);
         Class<?> made = whole.part(side).type();
         if (declared.raw() != made) {
@@ -152,11 +152,11 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
                     + ", and is declared as " + declared + "; declare its own class");
         }
         return new Protocol<RoundProcess<?, ?>>(
-                () -> side.of(maker.get()), Optional.empty(), false, Scope.of(declared), null);
+                () -> side.of(maker.get()), Optional.empty(), false, TypeResolver.of(declared), null);
     }
 
     /** States what the parts do, if they fit together. */
-    private List<Inherited<P>> inherit() {
+    private List<LiftedSpec<P>> inherit() {
         if (parts.isEmpty()) {
             return List.of();
         }
@@ -171,13 +171,13 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException("in " + name() + ", only " + (first.altered ? first : second).name()
                     + " assumes that messages may be altered; both parts must, or neither");
         }
-        List<Inherited<P>> both = List.of(inherit(first, Side.FIRST), inherit(second, Side.SECOND));
-        Inherited.addTo(spec, both.get(0), both.get(1));
+        List<LiftedSpec<P>> both = List.of(inherit(first, SequenceSide.FIRST), inherit(second, SequenceSide.SECOND));
+        LiftedSpec.addTo(spec, both.get(0), both.get(1));
         return both;
     }
 
-    private <Q extends RoundProcess<?, ?>> Inherited<P> inherit(Protocol<Q> part, Side side) {
-        return new Inherited<>(
+    private <Q extends RoundProcess<?, ?>> LiftedSpec<P> inherit(Protocol<Q> part, SequenceSide side) {
+        return new LiftedSpec<>(
                 whole,
                 side,
                 part.spec,
@@ -186,7 +186,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The algorithm whose processes the supplier makes, with the specification that {@link Specifications#of}
+     * The algorithm whose processes the supplier makes, with the specification that {@link SpecificationLookup#of}
      * finds for its class, if any.
      *
      * @throws ProtocolException if the class breaks a rule of the model, or has claims that this specification leaves out
@@ -203,7 +203,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     private static <P extends RoundProcess<?, ?>> Protocol<P> linked(
             Supplier<P> maker, Optional<Specification<? super P>> specification) {
-        return StaleClasses.linked("the protocol", () -> new Protocol<>(maker, specification, false, null, null));
+        return LinkageErrorAdvice.linked("the protocol", () -> new Protocol<>(maker, specification, false, null, null));
     }
 
     /**
@@ -216,7 +216,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(type.getName() + " is no protocol: a protocol is a concrete subclass of "
                     + RoundProcess.class.getName());
         }
-        return StaleClasses.linked("class " + type.getName(), () -> of(maker(type, parameters)));
+        return LinkageErrorAdvice.linked("class " + type.getName(), () -> of(maker(type, parameters)));
     }
 
     /**
@@ -332,7 +332,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private static List<Field> parameterFields(Class<?> type) {
         Class<?> parent = type.getSuperclass();
         List<Field> found = parent == null ? new ArrayList<>() : parameterFields(parent);
-        for (Field field : StaleClasses.linked("class " + type.getName(), type::getDeclaredFields)) {
+        for (Field field : LinkageErrorAdvice.linked("class " + type.getName(), type::getDeclaredFields)) {
             if (field.isAnnotationPresent(Parameter.class)) {
                 if (field.getType() != int.class || !Modifier.isFinal(field.getModifiers())) {
                     throw new ProtocolException("parameter " + field.getName() + " of " + type.getName()
@@ -428,14 +428,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             ownership.enclose(host);
         }
         if (!parts.isEmpty()) {
-            List<ProcessHost<?>> hosts = Joint.equip(host.process(), parts.get(1).starter);
+            List<ProcessHost<?>> hosts = SequenceDriver.equip(host.process(), parts.get(1).starter);
             parts.get(0).equip(hosts.get(0));
             parts.get(1).equip(hosts.get(1));
         }
     }
 
     /** Starts this protocol as the second part of a sequence. */
-    private final class Starter implements Joint.Starter {
+    private final class Starter implements SequenceDriver.Starter {
         /** Made on first use; a race only makes it twice. */
         private volatile P pristine;
 

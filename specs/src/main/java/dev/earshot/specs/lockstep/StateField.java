@@ -1,7 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.parts.Side;
+import dev.earshot.specs.parts.SequenceSide;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -34,33 +34,33 @@ final class StateField {
     private final VarHandle handle;
     private final Kind kind;
     /** The way from a sequence to the part that has the field. */
-    private final Side[] path;
+    private final SequenceSide[] path;
 
     StateField(Field field) {
-        this(field, new Side[0]);
+        this(field, new SequenceSide[0]);
     }
 
     /** The same field, as one of the sequence that has its owner on this side. */
-    StateField in(Side side) {
+    StateField in(SequenceSide side) {
         return new StateField(
-                field, Stream.concat(Stream.of(side), Stream.of(path)).toArray(Side[]::new));
+                field, Stream.concat(Stream.of(side), Stream.of(path)).toArray(SequenceSide[]::new));
     }
 
     String name() {
         return path.length == 0
                 ? field.getName()
-                : Stream.of(path).map(Side::word).collect(Collectors.joining(".", "", "." + field.getName()));
+                : Stream.of(path).map(SequenceSide::word).collect(Collectors.joining(".", "", "." + field.getName()));
     }
 
     Object owner(Object process) {
         Object owner = process;
-        for (Side side : path) {
+        for (SequenceSide side : path) {
             owner = side.of(owner);
         }
         return owner;
     }
 
-    private StateField(Field field, Side[] path) {
+    private StateField(Field field, SequenceSide[] path) {
         this.path = path;
         this.field = field;
         this.handle = handle(field);

@@ -4,18 +4,18 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.RoundFields;
-import dev.earshot.specs.parts.Side;
+import dev.earshot.specs.loading.RoundFieldCheck;
+import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
-import dev.earshot.specs.types.Place;
-import dev.earshot.specs.types.Scope;
-import dev.earshot.specs.types.Textual;
+import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.types.TypePath;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.specs.values.ContentOrder;
-import dev.earshot.specs.values.Copier;
-import dev.earshot.specs.values.Ownership;
-import dev.earshot.specs.values.Parts;
-import dev.earshot.specs.values.ValueNames;
+import dev.earshot.specs.values.DeepCopier;
+import dev.earshot.specs.values.StableValueText;
+import dev.earshot.specs.values.StateIsolation;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
@@ -54,7 +54,7 @@ public final class StateFields<P> {
     private int reads;
 
     /** Null if the types of all fields are immutable. */
-    private final Ownership ownership;
+    private final StateIsolation ownership;
 
     /** Null unless the process is a sequence, whose state is that of its parts. */
     private final StateFields<Object> first;
@@ -67,17 +67,18 @@ public final class StateFields<P> {
         this.ownership = null;
         this.open = new StateField[0];
         this.slots = Stream.concat(
-                        Stream.of(first.slots).map(it -> it.in(Side.FIRST)),
-                        Stream.of(second.slots).map(it -> it.in(Side.SECOND)))
+                        Stream.of(first.slots).map(it -> it.in(SequenceSide.FIRST)),
+                        Stream.of(second.slots).map(it -> it.in(SequenceSide.SECOND)))
                 .toArray(StateField[]::new);
         this.fields = Stream.of(slots).map(StateField::field).toList();
     }
 
-    private StateFields(Class<?> type, Scope scope, List<Field> fields, List<Field> constants) {
+    private StateFields(Class<?> type, TypeResolver scope, List<Field> fields, List<Field> constants) {
         this.first = null;
         this.second = null;
-        this.ownership =
-                fields.stream().anyMatch(field -> scope.field(field).isMutable()) ? new Ownership(type, fields) : null;
+        this.ownership = fields.stream().anyMatch(field -> scope.field(field).isMutable())
+                ? new StateIsolation(type, fields)
+                : null;
         this.fields = List.copyOf(fields);
         this.slots = fields.stream().map(StateField::new).toArray(StateField[]::new);
         this.open = Stream.concat(fields.stream(), constants.stream())
@@ -93,16 +94,16 @@ public final class StateFields<P> {
      *     non-final static
      */
     public static <P extends RoundProcess<?, ?>> StateFields<P> of(Class<P> type) {
-        return of(type, Scope.of(type));
+        return of(type, TypeResolver.of(type));
     }
 
-    static <P> StateFields<P> of(Class<?> type, Scope scope) {
+    static <P> StateFields<P> of(Class<?> type, TypeResolver scope) {
         List<Field> fields = new ArrayList<>();
         List<Field> constants = new ArrayList<>();
         for (Class<?> c = type; c != RoundProcess.class; c = c.getSuperclass()) {
             List<Field> own = new ArrayList<>();
             for (Field field : c.getDeclaredFields()) {
-                if (isOfCompiler(field) || RoundFields.holdsRounds(field)) {
+                if (isOfCompiler(field) || RoundFieldCheck.holdsRounds(field)) {
                     continue;
                 }
                 refuseShareable(field);
@@ -125,10 +126,10 @@ public final class StateFields<P> {
             throw new ProtocolException(named(fields.get(0))
                     + " would be state of a sequence, which has no round to change it; move it into a part");
         }
-        return new StateFields<>(ofPart(type, scope, Side.FIRST), ofPart(type, scope, Side.SECOND));
+        return new StateFields<>(ofPart(type, scope, SequenceSide.FIRST), ofPart(type, scope, SequenceSide.SECOND));
     }
 
-    private static StateFields<Object> ofPart(Class<?> whole, Scope scope, Side side) {
+    private static StateFields<Object> ofPart(Class<?> whole, TypeResolver scope, SequenceSide side) {
         ValueType type = side.type(scope);
         if (Modifier.isAbstract(type.raw().getModifiers()) || type.isRaw() || type.raw() == whole) {
             throw new ProtocolException("the " + side.word() + " part of " + whole.getName() + " is declared as " + type
@@ -144,7 +145,7 @@ public final class StateFields<P> {
                 }
             }
         }
-        return of(type.raw(), Scope.of(type));
+        return of(type.raw(), TypeResolver.of(type));
     }
 
     @SuppressWarnings("unchecked")
@@ -153,11 +154,11 @@ public final class StateFields<P> {
     }
 
     /** What copies the values of a process with this state and these rounds; null if none is mutable. */
-    Ownership ownership(Class<?> type, Scope scope, List<Class<?>> rounds) {
+    StateIsolation ownership(Class<?> type, TypeResolver scope, List<Class<?>> rounds) {
         if (ownership != null) {
             return ownership;
         }
-        return scope.exchangesMutable(rounds) ? new Ownership(type, List.of()) : null;
+        return scope.exchangesMutable(rounds) ? new StateIsolation(type, List.of()) : null;
     }
 
     /**
@@ -217,14 +218,14 @@ public final class StateFields<P> {
      */
     void refuseShareable(P process) {
         if (first != null) {
-            first.refuseShareable(Side.FIRST.of(process));
-            second.refuseShareable(Side.SECOND.of(process));
+            first.refuseShareable(SequenceSide.FIRST.of(process));
+            second.refuseShareable(SequenceSide.SECOND.of(process));
         }
         for (StateField slot : open) {
             if (ownership != null && fields.contains(slot.field())) {
                 Object value = slot.get(process);
-                Parts.any(value == null || Copier.isFlat(value) ? null : value, part -> {
-                    if (!Parts.isComposite(part) && Content.changeable(part) != null) {
+                CompositeValues.any(value == null || DeepCopier.isFlat(value) ? null : value, part -> {
+                    if (!CompositeValues.isComposite(part) && Content.changeable(part) != null) {
                         throw shareable(
                                 slot.field(), "a value of " + part.getClass().getTypeName());
                     }
@@ -241,7 +242,7 @@ public final class StateFields<P> {
 
     /** The name of the type that is neither immutable nor can be copied, or null. */
     static String obstacle(Type type) {
-        return Place.of(ValueType.of(type))
+        return TypePath.of(ValueType.of(type))
                 .firstNamed(StateFields::mayChange)
                 .map(place -> place.type().raw().getTypeName())
                 .orElse(null);
@@ -251,7 +252,7 @@ public final class StateFields<P> {
         return switch (type.kind()) {
             case VOID -> true;
             case OTHER ->
-                type.raw() != Comparable.class && Textual.of(type.raw()).isEmpty();
+                type.raw() != Comparable.class && StringLikeType.of(type.raw()).isEmpty();
             default -> false;
         };
     }
@@ -273,9 +274,9 @@ public final class StateFields<P> {
     /** The values of the fields; primitives are boxed, and mutable values are copied. */
     public Object[] values(P process) {
         if (first != null) {
-            Object[] values = Arrays.copyOf(first.values(Side.FIRST.of(process)), slots.length);
+            Object[] values = Arrays.copyOf(first.values(SequenceSide.FIRST.of(process)), slots.length);
             System.arraycopy(
-                    second.values(Side.SECOND.of(process)), 0, values, first.slots.length, second.slots.length);
+                    second.values(SequenceSide.SECOND.of(process)), 0, values, first.slots.length, second.slots.length);
             return values;
         }
         return ownership == null ? held(process) : ownership.snapshot(process);
@@ -315,8 +316,8 @@ public final class StateFields<P> {
     /** Sets the fields to such values. */
     public void restore(P process, Object[] values) {
         if (first != null) {
-            first.restore(Side.FIRST.of(process), values);
-            second.restore(Side.SECOND.of(process), ofSecond(values));
+            first.restore(SequenceSide.FIRST.of(process), values);
+            second.restore(SequenceSide.SECOND.of(process), ofSecond(values));
             return;
         }
         if (ownership != null) {
@@ -335,8 +336,8 @@ public final class StateFields<P> {
     /** Copies the state of one process to another. */
     public void copy(P from, P to) {
         if (first != null) {
-            first.copy(Side.FIRST.of(from), Side.FIRST.of(to));
-            second.copy(Side.SECOND.of(from), Side.SECOND.of(to));
+            first.copy(SequenceSide.FIRST.of(from), SequenceSide.FIRST.of(to));
+            second.copy(SequenceSide.SECOND.of(from), SequenceSide.SECOND.of(to));
             return;
         }
         if (ownership != null) {
@@ -384,15 +385,15 @@ public final class StateFields<P> {
     /** The first field whose content is known to differ from the corresponding given value. */
     public Optional<String> firstDifference(P process, Object[] values) {
         if (first != null) {
-            return first.firstDifference(Side.FIRST.of(process), values)
+            return first.firstDifference(SequenceSide.FIRST.of(process), values)
                     .map(name -> "first." + name)
-                    .or(() -> second.firstDifference(Side.SECOND.of(process), ofSecond(values))
+                    .or(() -> second.firstDifference(SequenceSide.SECOND.of(process), ofSecond(values))
                             .map(name -> "second." + name));
         }
         Object[] now = held(process);
         for (int i = 0; i < now.length; i++) {
             if (now[i] != values[i]
-                    && !Parts.areClones(now[i], values[i])
+                    && !CompositeValues.areClones(now[i], values[i])
                     && (Content.differ(now[i], values[i])
                             || ownership != null && ContentOrder.compare(now[i], values[i]) != 0)) {
                 return Optional.of(slots[i].field().getName());
@@ -434,7 +435,7 @@ public final class StateFields<P> {
             return "-";
         }
         try {
-            return ValueNames.of(value, StateFields::show);
+            return StableValueText.of(value, StateFields::show);
         } catch (Throwable e) {
             Thrown.refuseOfMachine(e);
             return value.getClass().getSimpleName() + "(its toString() threw "

@@ -2,7 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
 
 /** The code of a round threw: an operation was not defined where it was used. */
 public final class StepException extends RuntimeException {
@@ -16,7 +16,7 @@ public final class StepException extends RuntimeException {
         super(
                 protocol + "." + roundName + "." + operation + " of " + process + " " + when(operation, round)
                         + " threw " + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + StaleClasses.advice(cause),
+                        + LinkageErrorAdvice.advice(cause),
                 cause);
         this.process = process;
         this.round = round;

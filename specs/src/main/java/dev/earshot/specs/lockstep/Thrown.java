@@ -1,7 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
 
 /** Separates failures of the JVM from throwables of any kind that an author's code causes. */
 public final class Thrown {
@@ -22,6 +22,8 @@ public final class Thrown {
         Throwable cause =
                 thrown instanceof ExceptionInInitializerError && thrown.getCause() != null ? thrown.getCause() : thrown;
         String message = ProtocolException.message(cause);
-        return cause.getClass().getSimpleName() + (message == null ? "" : ": " + message) + StaleClasses.advice(cause);
+        return cause.getClass().getSimpleName()
+                + (message == null ? "" : ": " + message)
+                + LinkageErrorAdvice.advice(cause);
     }
 }

@@ -5,7 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -126,12 +126,12 @@ public record Trace(
                     + " n() only: say it with given or assume");
         }
         Schedule executed = schedule.first(done).with(coins.made());
-        return new Trace(executed, protocol.fields().names(), Attachment.attach(states, protocol), violation);
+        return new Trace(executed, protocol.fields().names(), RecordAttachment.attach(states, protocol), violation);
     }
 
     /** The algorithm whose execution gave the states; empty if they were copied, or put together in another way. */
     public Optional<Protocol<?>> protocol() {
-        return Attachment.of(states, Protocol.class).map(it -> (Protocol<?>) it);
+        return RecordAttachment.of(states, Protocol.class).map(it -> (Protocol<?>) it);
     }
 
     private static <P extends RoundProcess<?, ?>> Optional<Spec.Constraint<P>> brokenConstraint(Lockstep<P> run) {
@@ -174,7 +174,7 @@ public record Trace(
             other.set(last, ran);
         }
         List<List<List<Object>>> known =
-                protocol().map(it -> Attachment.attach(other, it)).orElse(other);
+                protocol().map(it -> RecordAttachment.attach(other, it)).orElse(other);
         return new Trace(schedule, fields, known, violation);
     }
 

@@ -1,7 +1,7 @@
 package dev.earshot.specs.parameters;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -75,7 +75,7 @@ public final class SmallestParameters {
         try {
             return Protocol.of(type, values).brokenConstraint(n).isEmpty();
         } catch (ProtocolException e) {
-            if (StaleClasses.explain(type.getName(), e).isPresent()) {
+            if (LinkageErrorAdvice.explain(type.getName(), e).isPresent()) {
                 throw e;
             }
             // a constructor may refuse values; if it refuses all, the caller asks for some

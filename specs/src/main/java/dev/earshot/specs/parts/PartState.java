@@ -2,9 +2,9 @@ package dev.earshot.specs.parts;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
-import dev.earshot.specs.Joint;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceDriver;
 import dev.earshot.specs.Term;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,33 +13,33 @@ import org.jspecify.annotations.Nullable;
 /** A global state of a sequence as the claims of one part see it. The verifier knows the meaning of each factory. */
 public final class PartState implements Global<Object> {
     private final Global<Object> whole;
-    private final Side side;
+    private final SequenceSide side;
     /** By process, the second part at the handover, made on demand; null if this is the present state. */
     private final @Nullable Map<Pid, RoundProcess<?, ?>> started;
 
     @SuppressWarnings("unchecked")
-    private PartState(Global<?> whole, Side side, boolean atHandover) {
+    private PartState(Global<?> whole, SequenceSide side, boolean atHandover) {
         this.whole = (Global<Object>) whole;
         this.side = side;
         this.started = atHandover ? new HashMap<>() : null;
     }
 
     public static Global<Object> first(Global<?> whole) {
-        return new PartState(whole, Side.FIRST, false);
+        return new PartState(whole, SequenceSide.FIRST, false);
     }
 
     public static Global<Object> second(Global<?> whole) {
-        return new PartState(whole, Side.SECOND, false);
+        return new PartState(whole, SequenceSide.SECOND, false);
     }
 
     /** The initial state of the second part, given any state of the sequence since the handover. */
     public static Global<Object> started(Global<?> whole) {
-        return new PartState(whole, Side.SECOND, true);
+        return new PartState(whole, SequenceSide.SECOND, true);
     }
 
     private RoundProcess<?, ?> part(Object process) {
         RoundProcess<?, ?> it = (RoundProcess<?, ?>) process;
-        return started == null ? side.of(it) : started.computeIfAbsent(it.id(), any -> Joint.started(it));
+        return started == null ? side.of(it) : started.computeIfAbsent(it.id(), any -> SequenceDriver.started(it));
     }
 
     private Object owner(Object part) {

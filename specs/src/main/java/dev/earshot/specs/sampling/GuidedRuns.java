@@ -33,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random runs of one group that hunt for false claims. An {@link Adversary} chooses the heard-of sets, and most runs go
+ * Random runs of one group that hunt for false claims. An {@link HeardOfAdversary} chooses the heard-of sets, and most runs go
  * on from a rare state of an earlier one. The seed alone determines the runs.
  *
  * @param <P> the processes
@@ -67,10 +67,10 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
     private final int n;
     private final List<Assumption<P>> assumptions;
     private final SplittableRandom random;
-    private final InputSource inputs;
+    private final RandomInputs inputs;
     private final RoundSource<P> source;
-    private final Adversary<P> adversary;
-    private final Archive<Point> archive;
+    private final HeardOfAdversary<P> adversary;
+    private final StateArchive<Point> archive;
     /** Whether an assumption limits the faults of a whole run, and not those of each round. */
     private final boolean faultsLast;
 
@@ -98,14 +98,14 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
         this.n = n;
         this.assumptions = assumptions;
         this.random = new SplittableRandom(seed);
-        this.inputs = new InputSource(protocol.inputs(), n, random);
+        this.inputs = new RandomInputs(protocol.inputs(), n, random);
         this.source = new RoundSource<>(assumptions);
         Optional<Alterations<P>> lies = protocol.isAltered()
                 ? Optional.of(new Alterations<>(protocol, n, inputs.domain(values)))
                 : Optional.empty();
         this.effort = lies.map(Alterations::listed).orElse(0L) * 20;
-        this.adversary = new Adversary<>(protocol, n, random, lies);
-        this.archive = new Archive<>(random);
+        this.adversary = new HeardOfAdversary<>(protocol, n, random, lies);
+        this.archive = new StateArchive<>(random);
         this.faultsLast = assumptions.stream()
                 .flatMap(it -> it.named().stream())
                 .anyMatch(it -> it.form().dependsOn() == DependsOn.ALIVE);
@@ -281,7 +281,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
                 }
             }
             int round = faultsLast ? run.round() : protocol.roundOrder().place(run.round());
-            return archive.visit(reshaped.applyAsLong(Shape.of(round, shown)), run.round(), () -> {
+            return archive.visit(reshaped.applyAsLong(StateShape.of(round, shown)), run.round(), () -> {
                 Moment moment = new Moment(run.round(), alive, initial, rows(values));
                 return new Point(root, last, List.copyOf(coordinators), moment);
             });

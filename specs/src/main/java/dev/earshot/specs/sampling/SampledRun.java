@@ -31,7 +31,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private final GoodPhaseWatch<P> goodPhases;
     private final RoundSource<P> source;
     private final Optional<Alterations<P>> alterations;
-    private final Optional<Partition> partition;
+    private final Optional<LastingPartition> partition;
     private final Consumer<Lockstep<P>> observer;
     private final RandomGenerator random;
     private final List<Object> inputs = new ArrayList<>();
@@ -48,7 +48,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             ClaimWatch<P> claims,
             RoundSource<P> source,
             Optional<Alterations<P>> alterations,
-            Optional<Partition> partition,
+            Optional<LastingPartition> partition,
             RandomGenerator random,
             Consumer<Lockstep<P>> observer) {
         this.observer = observer;

@@ -219,11 +219,11 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
                 exercises.stream().map(Exercise::result).toList());
     }
 
-    private Optional<Partition> partition(int run, SplittableRandom random) {
+    private Optional<LastingPartition> partition(int run, SplittableRandom random) {
         if (every == 0 || run % every != 1 % every) {
             return Optional.empty();
         }
-        return Optional.of(Partition.numbered(run / every, n, protocol.roundOrder(), random));
+        return Optional.of(LastingPartition.numbered(run / every, n, protocol.roundOrder(), random));
     }
 
     /** A predicate that the user chose, as an assumption. */

@@ -11,7 +11,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -92,8 +92,8 @@ final class Smaller {
         if (value instanceof PidMap<?> map) {
             return map.values().size() == n && map.values().stream().allMatch(each -> isOfGroup(each, n));
         }
-        if (Parts.isComposite(value)) {
-            return Stream.of(Parts.of(value)).allMatch(part -> isOfGroup(part, n));
+        if (CompositeValues.isComposite(value)) {
+            return Stream.of(CompositeValues.of(value)).allMatch(part -> isOfGroup(part, n));
         }
         return value instanceof PidSet set ? set.bound() <= n : !(value instanceof Pid pid) || pid.index() < n;
     }

@@ -1,9 +1,9 @@
 package dev.earshot.specs.sequence;
 
-import dev.earshot.specs.Joint;
-import dev.earshot.specs.OfPart;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceDriver;
+import dev.earshot.specs.SequenceSpecBuilder;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.StateClaim;
 import java.util.List;
@@ -42,46 +42,46 @@ public abstract class Sequence<I, O, A extends RoundProcess<I, ?>, B extends Rou
      * @param second the second part
      */
     protected Sequence(A first, int phases, B second) {
-        Joint.join(this, first, phases, second);
+        SequenceDriver.join(this, first, phases, second);
     }
 
     /** The first part, for claims and for {@link #output}. */
     @SuppressWarnings("unchecked")
     public final A first() {
-        return (A) Joint.first(this);
+        return (A) SequenceDriver.first(this);
     }
 
     /** The second part. Its state means nothing until {@link #handedOver}. */
     @SuppressWarnings("unchecked")
     public final B second() {
-        return (B) Joint.second(this);
+        return (B) SequenceDriver.second(this);
     }
 
     /** Whether the second part has started. */
     public final boolean handedOver() {
-        return Joint.handedOver(this);
+        return SequenceDriver.handedOver(this);
     }
 
     /** The output of the second part, once it has started. Override it to compute the output from both parts. */
     @Override
     @SuppressWarnings("unchecked")
     protected Optional<O> output() {
-        return handedOver() ? (Optional<O>) Joint.output(second()) : Optional.empty();
+        return handedOver() ? (Optional<O>) SequenceDriver.output(second()) : Optional.empty();
     }
 
     @Override
     protected final void init(I input) {
-        Joint.init(this, input);
+        SequenceDriver.init(this, input);
     }
 
     @Override
     protected final List<Round<?>> openingRounds() {
-        return Joint.rounds(this, true);
+        return SequenceDriver.rounds(this, true);
     }
 
     @Override
     protected final List<Round<?>> rounds() {
-        return Joint.rounds(this, false);
+        return SequenceDriver.rounds(this, false);
     }
 
     /**
@@ -90,6 +90,6 @@ public abstract class Sequence<I, O, A extends RoundProcess<I, ?>, B extends Rou
      * @throws dev.earshot.specs.ProtocolException if the second part claims no termination
      */
     public static <P extends Sequence<?, ?, ?, ?>> void termination(Spec<P> spec, String name, StateClaim<P> goal) {
-        OfPart.terminate(spec, name, goal);
+        SequenceSpecBuilder.terminate(spec, name, goal);
     }
 }

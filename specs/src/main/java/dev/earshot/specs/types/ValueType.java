@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * type variables as arguments. Immutable.
  *
  * <p>Components and alternatives are resolved on demand, so a type may hold itself. Code that descends into a type
- * without a value to guide it asks {@link Place#recursion} first.
+ * without a value to guide it asks {@link TypePath#recursion} first.
  */
 public final class ValueType {
     /** A type that is written with more names than this is taken to come from one that expands without end. */
@@ -40,7 +40,7 @@ public final class ValueType {
     private final Class<?> raw;
     private final @Nullable TypeVariable<?> variable;
     private final List<ValueType> arguments;
-    private final Kind kind;
+    private final ValueKind kind;
     private final int size;
     private final int hash;
     /** Resolved on first use; a race only resolves them twice. */
@@ -50,7 +50,7 @@ public final class ValueType {
         this.raw = raw;
         this.variable = variable;
         this.arguments = arguments;
-        this.kind = variable == null ? Kind.of(raw) : Kind.VARIABLE;
+        this.kind = variable == null ? ValueKind.of(raw) : ValueKind.VARIABLE;
         this.size = Math.min(
                 LARGEST + 1, 1 + arguments.stream().mapToInt(it -> it.size).sum());
         this.hash = Objects.hash(raw, variable, arguments);
@@ -96,7 +96,7 @@ public final class ValueType {
     }
 
     /** The kind, which says which of the other methods apply. */
-    public Kind kind() {
+    public ValueKind kind() {
         return kind;
     }
 
@@ -105,7 +105,7 @@ public final class ValueType {
         return raw;
     }
 
-    /** The type variable that this is; for {@link Kind#VARIABLE} only. */
+    /** The type variable that this is; for {@link ValueKind#VARIABLE} only. */
     public TypeVariable<?> variable() {
         return Objects.requireNonNull(variable, "not a type variable");
     }
@@ -117,7 +117,7 @@ public final class ValueType {
 
     /** What an option, a collection, an array or a map of processes holds. */
     public ValueType content() {
-        if (kind == Kind.OPTIONAL_NUMBER) {
+        if (kind == ValueKind.OPTIONAL_NUMBER) {
             return of(raw == OptionalInt.class ? int.class : raw == OptionalLong.class ? long.class : double.class);
         }
         return arguments.get(0);
@@ -126,24 +126,24 @@ public final class ValueType {
     /** Whether it names a collection, an array or an object that can change, so that its values must be copied. */
     public boolean isMutable() {
         return !raw.isPrimitive()
-                && Place.of(this).firstNamed(ValueType::canChange).isPresent();
+                && TypePath.of(this).firstNamed(ValueType::canChange).isPresent();
     }
 
     /** Whether {@code equals} tells a value from its copy, as it does for an array and for what holds one. */
     public boolean comparesIdentity() {
-        return comparesIdentity(Place.of(this), new HashSet<>());
+        return comparesIdentity(TypePath.of(this), new HashSet<>());
     }
 
-    private static boolean comparesIdentity(Place place, Set<ValueType> seen) {
+    private static boolean comparesIdentity(TypePath place, Set<ValueType> seen) {
         ValueType type = place.type();
-        if (type.kind == Kind.ARRAY || type.raw == ArrayDeque.class || type.raw == PriorityQueue.class) {
+        if (type.kind == ValueKind.ARRAY || type.raw == ArrayDeque.class || type.raw == PriorityQueue.class) {
             return true;
         }
-        if (type.kind == Kind.OBJECT || type.kind == Kind.RECORD) {
+        if (type.kind == ValueKind.OBJECT || type.kind == ValueKind.RECORD) {
             try {
                 Method equals = type.raw.getMethod("equals", Object.class);
                 // the method that the compiler writes for a record is final
-                if (type.kind == Kind.OBJECT || !Modifier.isFinal(equals.getModifiers())) {
+                if (type.kind == ValueKind.OBJECT || !Modifier.isFinal(equals.getModifiers())) {
                     return equals.getDeclaringClass() == Object.class;
                 }
             } catch (NoSuchMethodException e) {
@@ -156,15 +156,16 @@ public final class ValueType {
     }
 
     private boolean canChange() {
-        return kind.isContainer() || (kind == Kind.OBJECT && ObjectClass.of(raw).canChange());
+        return kind.isContainer()
+                || (kind == ValueKind.OBJECT && ObjectReflection.of(raw).canChange());
     }
 
     /** Whether the class has type parameters and is used without arguments. */
     public boolean isRaw() {
-        return !arguments.isEmpty() && kind != Kind.ARRAY && equals(of(raw));
+        return !arguments.isEmpty() && kind != ValueKind.ARRAY && equals(of(raw));
     }
 
-    /** The constants in their order, which may be none; for {@link Kind#ENUM} only. */
+    /** The constants in their order, which may be none; for {@link ValueKind#ENUM} only. */
     public List<Enum<?>> constants() {
         Class<?> declaring = raw.isEnum() ? raw : raw.getSuperclass();
         return Arrays.stream(declaring.getEnumConstants())
@@ -172,13 +173,13 @@ public final class ValueType {
                 .toList();
     }
 
-    /** The components in their order; for {@link Kind#RECORD} and {@link Kind#OBJECT} only. */
+    /** The components in their order; for {@link ValueKind#RECORD} and {@link ValueKind#OBJECT} only. */
     public List<Component> components() {
         List<Component> known = components;
         if (known == null) {
             Map<TypeVariable<?>, ValueType> bindings = bindings();
-            known = kind == Kind.OBJECT
-                    ? ObjectClass.of(raw).components(new Scope(raw, bindings))
+            known = kind == ValueKind.OBJECT
+                    ? ObjectReflection.of(raw).components(new TypeResolver(raw, bindings))
                     : Arrays.stream(raw.getRecordComponents())
                             .map(each -> new Component(each.getName(), of(each.getGenericType(), bindings)))
                             .toList();
@@ -196,7 +197,7 @@ public final class ValueType {
         return bindings;
     }
 
-    /** The permitted subtypes in their order, with the arguments that follow from these; for {@link Kind#SEALED} only. */
+    /** The permitted subtypes in their order, with the arguments that follow from these; for {@link ValueKind#SEALED} only. */
     public List<ValueType> permitted() {
         return Arrays.stream(raw.getPermittedSubclasses()).map(this::subtype).toList();
     }
@@ -224,11 +225,11 @@ public final class ValueType {
         }
     }
 
-    /** The subtypes that are not sealed themselves, each once and in their order; for {@link Kind#SEALED} only. */
+    /** The subtypes that are not sealed themselves, each once and in their order; for {@link ValueKind#SEALED} only. */
     public List<ValueType> alternatives() {
         Set<ValueType> found = new LinkedHashSet<>();
         for (ValueType subtype : permitted()) {
-            found.addAll(subtype.kind == Kind.SEALED ? subtype.alternatives() : List.of(subtype));
+            found.addAll(subtype.kind == ValueKind.SEALED ? subtype.alternatives() : List.of(subtype));
         }
         return List.copyOf(found);
     }
@@ -259,7 +260,7 @@ public final class ValueType {
         if (variable != null) {
             return variable.getName();
         }
-        if (kind == Kind.ARRAY && !isOvergrown()) {
+        if (kind == ValueKind.ARRAY && !isOvergrown()) {
             return content() + "[]";
         }
         return arguments.isEmpty() || isOvergrown() || isRaw()

@@ -2,7 +2,7 @@ package dev.earshot.specs.values;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.ObjectReflection;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -19,7 +19,7 @@ public final class ContentOrder {
         return value instanceof Integer
                 || value instanceof Pid
                 || value instanceof Enum<?>
-                || (value instanceof Comparable<?> && ObjectClass.isOfJdk(value.getClass()));
+                || (value instanceof Comparable<?> && ObjectReflection.isOfJdk(value.getClass()));
     }
 
     /** Zero for values with the same parts, and for objects of one class whose content is unknown. */
@@ -47,8 +47,9 @@ public final class ContentOrder {
         if (left instanceof PidSet) {
             return left.toString().compareTo(right.toString());
         }
-        Parts.requireShallow(left, depth);
-        return Arrays.compare(Parts.of(left), Parts.of(right), (one, other) -> compare(one, other, depth + 1));
+        CompositeValues.requireShallow(left, depth);
+        return Arrays.compare(
+                CompositeValues.of(left), CompositeValues.of(right), (one, other) -> compare(one, other, depth + 1));
     }
 
     private static Class<?> family(Object value) {

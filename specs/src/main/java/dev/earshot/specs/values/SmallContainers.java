@@ -1,6 +1,6 @@
 package dev.earshot.specs.values;
 
-import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,19 +30,19 @@ public final class SmallContainers {
                         ? Stream.of(List.of(key))
                         : domains.get(1).stream().map(value -> List.of(key, value)))
                 .toList();
-        int most = type.kind() == Kind.SET && entries.size() <= FEW && type.raw() != LinkedHashSet.class ? FEW : 2;
+        int most = type.kind() == ValueKind.SET && entries.size() <= FEW && type.raw() != LinkedHashSet.class ? FEW : 2;
         Set<Object> met = new TreeSet<>(ContentOrder::compare);
         List<Object> values = new ArrayList<>();
-        Object empty = Parts.make(type, new Object[0]);
+        Object empty = CompositeValues.make(type, new Object[0]);
         List<Object> smaller = List.of(empty);
         for (int size = 1; size <= most; size++) {
             List<Object> larger = new ArrayList<>();
             for (Object start : smaller) {
                 for (List<Object> entry : entries) {
-                    Object value = Parts.make(
+                    Object value = CompositeValues.make(
                             type,
-                            Stream.concat(Arrays.stream(Parts.of(start)), entry.stream())
-                                    .map(part -> Copier.tree(part, null))
+                            Stream.concat(Arrays.stream(CompositeValues.of(start)), entry.stream())
+                                    .map(part -> DeepCopier.tree(part, null))
                                     .toArray());
                     if (met.add(value)) {
                         larger.add(value);

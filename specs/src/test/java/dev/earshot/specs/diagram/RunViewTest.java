@@ -9,7 +9,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
-import dev.earshot.specs.diagram.Step.Fate;
+import dev.earshot.specs.diagram.RunStep.Fate;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -48,7 +48,7 @@ class RunViewTest {
 
     @Test
     void a_process_that_is_heard_of_need_not_have_sent() {
-        Step collect = RunView.of(Runs.phase()).steps().get(1);
+        RunStep collect = RunView.of(Runs.phase()).steps().get(1);
 
         assertThat(List.of(collect.fate(P0, P0), collect.fate(P1, P0), collect.fate(P0, P1), collect.fate(P0, P2)))
                 .containsExactly(Fate.DELIVERED, Fate.LOST, Fate.SILENT, Fate.ABSENT);
@@ -63,11 +63,11 @@ class RunViewTest {
                 .withCoins(0, P0, List.of(true))
                 .withCoins(0, P1, List.of(false));
 
-        Step step = RunView.execute(protocol, schedule).steps().get(1);
+        RunStep step = RunView.execute(protocol, schedule).steps().get(1);
 
         assertThat(step.coordinators()).isEqualTo(PidSet.of(P1));
         assertThat(step.coordinatorNumbers()).containsExactly(0);
-        assertThat(step.cells()).map(Cell::coins).containsExactly(List.of(true), List.of(false));
+        assertThat(step.cells()).map(ProcessStep::coins).containsExactly(List.of(true), List.of(false));
         assertThat(step.message(P0, P0)).contains("0");
         assertThat(step.message(P0, P1)).contains("1");
     }
@@ -77,10 +77,13 @@ class RunViewTest {
         RunView run = Runs.disagreement();
 
         assertThat(run.steps().get(0).truths())
-                .map(Truth::name)
+                .map(ClaimEvaluation::name)
                 .containsExactly("non-empty", "agreement", "rounds pass", "partial", "late");
         assertThat(run.steps())
-                .map(step -> step.truths().stream().map(Truth::status).toList().toString())
+                .map(step -> step.truths().stream()
+                        .map(ClaimEvaluation::status)
+                        .toList()
+                        .toString())
                 .containsExactly(
                         "[NOT_ASKED, TRUE, NOT_ASKED, TRUE, FALSE]",
                         "[FALSE, TRUE, TRUE, THREW, FALSE]",
@@ -98,7 +101,7 @@ class RunViewTest {
 
         assertThat(RunView.of(real).source()).isNotEqualTo(RunView.Source.STATES_ONLY);
         assertThat(run.source()).isEqualTo(RunView.Source.STATES_ONLY);
-        assertThat(RunTable.of(run, Window.all(run)))
+        assertThat(RunTable.of(run, StepRange.all(run)))
                 .contains("x=c", "1 Collect", "heard p0 p2; not heard p1")
                 .doesNotContain("sends");
     }
@@ -133,7 +136,7 @@ class RunViewTest {
     void a_run_too_wide_for_columns_has_a_line_for_each_process() {
         RunView run = Runs.complete(30, 2);
 
-        assertThat(RunTable.of(run, Window.all(run)).lines())
+        assertThat(RunTable.of(run, StepRange.all(run)).lines())
                 .allMatch(line -> line.length() <= 120)
                 .anyMatch(line -> line.startsWith("    p29  got p0"));
     }

@@ -34,6 +34,6 @@ class SpaceTimeDiagramTest {
 
     private static String picture(Trace trace) {
         RunView run = RunView.of(trace);
-        return Diagram.file(run, Window.all(run));
+        return SpaceTimeSvg.file(run, StepRange.all(run));
     }
 }

@@ -29,12 +29,12 @@ final class Heavy {
             run.stop();
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         }));
-        List<Part> all = new ArrayList<>();
+        List<HeavyPart> all = new ArrayList<>();
         for (String module : System.getProperty("heavy.modules").split(",", -1)) {
             all.addAll(parts(module));
         }
         Slices slices = new Slices(Path.of(".ci", "heavy-times.tsv"));
-        List<Part> selected = options.select(all, slices);
+        List<HeavyPart> selected = options.select(all, slices);
         if (!options.status) {
             run.execute(selected, Heavy::jvm);
         }
@@ -44,7 +44,7 @@ final class Heavy {
         return run.summarise(selected);
     }
 
-    private static List<Part> parts(String module) throws IOException, InterruptedException {
+    private static List<HeavyPart> parts(String module) throws IOException, InterruptedException {
         Path list = FOLDER.resolve(module.replace('/', '-') + ".parts").toAbsolutePath();
         if (!Files.exists(list)) {
             ProcessBuilder lister = jvm(module).inheritIO();
@@ -55,7 +55,7 @@ final class Heavy {
         }
         return Files.readAllLines(list).stream()
                 .map(line -> line.split("\t", -1))
-                .map(cells -> new Part(module, cells[0], cells[1]))
+                .map(cells -> new HeavyPart(module, cells[0], cells[1]))
                 .toList();
     }
 

@@ -22,9 +22,9 @@ class HeavyTest {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-    private static List<Part> parts(String... methods) {
+    private static List<HeavyPart> parts(String... methods) {
         return Stream.of(methods)
-                .map(method -> new Part(
+                .map(method -> new HeavyPart(
                         "m",
                         "Samples#" + method,
                         "[engine:junit-jupiter]/[class:" + Samples.class.getName() + "]/[method:" + method + "()]"))
@@ -87,7 +87,7 @@ class HeavyTest {
 
     @Test
     void each_part_is_in_one_slice_and_saved_times_balance_the_slices() throws IOException {
-        List<Part> all = parts("a", "b", "c", "d");
+        List<HeavyPart> all = parts("a", "b", "c", "d");
         Path times = Files.writeString(folder.resolve("times"), "30\tm/Samples#c\n9\tm/Samples#deleted\n");
         Results results = at("a").results;
         results.add(all.get(1), new Results.Entry(Result.PASSED, 100, "a"));

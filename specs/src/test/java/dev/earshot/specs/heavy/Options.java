@@ -47,14 +47,14 @@ final class Options {
         }
     }
 
-    List<Part> select(List<Part> all, Slices durations) {
+    List<HeavyPart> select(List<HeavyPart> all, Slices durations) {
         for (String selector : selectors) {
             if (all.stream().noneMatch(part -> part.matches(selector))) {
                 throw new IllegalArgumentException(
                         "'" + selector + "' is no option and names no heavy test; see --help");
             }
         }
-        List<Part> selected = (slices == 1 ? all : durations.slice(all, slice, slices))
+        List<HeavyPart> selected = (slices == 1 ? all : durations.slice(all, slice, slices))
                 .stream()
                         .filter(part ->
                                 selectors.isEmpty() || selectors.stream().anyMatch(part::matches))

@@ -27,11 +27,11 @@ final class Results {
         }
     }
 
-    synchronized Optional<Entry> of(Part part) {
+    synchronized Optional<Entry> of(HeavyPart part) {
         return Optional.ofNullable(latest.get(part.name()));
     }
 
-    synchronized void add(Part part, Entry entry) throws IOException {
+    synchronized void add(HeavyPart part, Entry entry) throws IOException {
         String line = entry.result() + "\t" + entry.seconds() + "\t" + entry.revision() + "\t" + part.name() + "\n";
         Files.writeString(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         latest.put(part.name(), entry);

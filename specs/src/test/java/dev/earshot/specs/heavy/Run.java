@@ -45,7 +45,7 @@ final class Run {
         results = new Results(folder.resolve("results.tsv"));
     }
 
-    private State state(Part part) {
+    private State state(HeavyPart part) {
         return results.of(part)
                 .map(entry -> switch (entry.result()) {
                     case FAILED -> State.FAILED;
@@ -58,21 +58,21 @@ final class Run {
                 .orElse(State.PENDING);
     }
 
-    private boolean isDue(Part part) {
+    private boolean isDue(HeavyPart part) {
         return state(part) != State.PASSED && state(part) != State.CARRIED;
     }
 
-    private Path log(Part part) {
+    private Path log(HeavyPart part) {
         return folder.resolve(part.name() + ".log");
     }
 
-    void execute(List<Part> parts, Worker.Jvm jvm) throws InterruptedException, ExecutionException {
-        Queue<Part> due =
+    void execute(List<HeavyPart> parts, Worker.Jvm jvm) throws InterruptedException, ExecutionException {
+        Queue<HeavyPart> due =
                 new ConcurrentLinkedQueue<>(parts.stream().filter(this::isDue).toList());
         out.println(due.size() + " of " + parts.size() + " parts to run at " + revision);
         Callable<Void> work = () -> {
             try (Worker worker = new Worker(jvm)) {
-                for (Part part = due.poll(); part != null && !stopped; part = due.poll()) {
+                for (HeavyPart part = due.poll(); part != null && !stopped; part = due.poll()) {
                     executePart(part, worker);
                 }
             }
@@ -93,7 +93,7 @@ final class Run {
         stopped = true;
     }
 
-    private void executePart(Part part, Worker worker) throws IOException {
+    private void executePart(HeavyPart part, Worker worker) throws IOException {
         Files.createDirectories(log(part).getParent());
         long start = System.nanoTime();
         Result result = worker.run(part, log(part), options.limit);
@@ -113,12 +113,12 @@ final class Run {
     }
 
     /** Prints the summary, and returns the exit code. */
-    int summarise(List<Part> parts) {
+    int summarise(List<HeavyPart> parts) {
         Map<State, Integer> counts = new EnumMap<>(State.class);
         Map<String, Integer> carried = new TreeMap<>();
         Map<String, Integer> pending = new TreeMap<>();
         long seconds = 0;
-        for (Part part : parts) {
+        for (HeavyPart part : parts) {
             State state = state(part);
             counts.merge(state, 1, Integer::sum);
             if (state == State.PENDING) {

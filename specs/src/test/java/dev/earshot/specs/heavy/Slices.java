@@ -27,13 +27,13 @@ final class Slices {
     }
 
     /** Longest first, each part joins the shortest slice. Unmeasured parts come last, so a new test moves no measured one. */
-    List<Part> slice(List<Part> parts, int index, int count) {
-        List<Part> sorted = new ArrayList<>(parts);
-        sorted.sort(Comparator.comparing((Part part) -> -seconds.getOrDefault(part.name(), 0L))
-                .thenComparing(Part::name));
+    List<HeavyPart> slice(List<HeavyPart> parts, int index, int count) {
+        List<HeavyPart> sorted = new ArrayList<>(parts);
+        sorted.sort(Comparator.comparing((HeavyPart part) -> -seconds.getOrDefault(part.name(), 0L))
+                .thenComparing(HeavyPart::name));
         long[] totals = new long[count];
-        List<Part> slice = new ArrayList<>();
-        for (Part part : sorted) {
+        List<HeavyPart> slice = new ArrayList<>();
+        for (HeavyPart part : sorted) {
             int shortest = IntStream.range(0, count)
                     .boxed()
                     .min(Comparator.comparing(i -> totals[i]))
@@ -47,9 +47,9 @@ final class Slices {
     }
 
     /** Rewrites the file for these parts. One that has not passed retains its old duration. */
-    void save(List<Part> parts, Results results) throws IOException {
+    void save(List<HeavyPart> parts, Results results) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (Part part : parts) {
+        for (HeavyPart part : parts) {
             results.of(part)
                     .filter(entry -> entry.result() == Result.PASSED)
                     .map(entry -> Math.max(1, entry.seconds()))

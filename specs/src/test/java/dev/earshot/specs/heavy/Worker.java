@@ -26,7 +26,7 @@ final class Worker implements AutoCloseable {
         this.jvm = jvm;
     }
 
-    Result run(Part part, Path log, Duration limit) throws IOException {
+    Result run(HeavyPart part, Path log, Duration limit) throws IOException {
         if (process == null || !process.isAlive() || !part.module().equals(module)) {
             close();
             module = part.module();

@@ -17,7 +17,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.slots.Slots;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
 import java.math.BigInteger;
 import java.util.List;
@@ -156,7 +156,7 @@ class ValueTypesTest {
                 .doesNotHaveDuplicates()
                 .hasSize(size)
                 .allSatisfy(value -> assertThat(
-                                reread(value, Scope.of(protocol.type()).input()))
+                                reread(value, TypeResolver.of(protocol.type()).input()))
                         .isEqualTo(value));
     }
 

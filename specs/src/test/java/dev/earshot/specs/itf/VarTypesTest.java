@@ -70,7 +70,7 @@ class VarTypesTest {
     }
 
     private static String type(Class<?> declared, Object... values) {
-        return new VarTypes(ValueType.of(int.class), List.of(1), true)
+        return new ApalacheTypes(ValueType.of(int.class), List.of(1), true)
                 .field(ValueType.of(declared), Arrays.asList(values))
                 .type();
     }
@@ -111,13 +111,13 @@ class VarTypesTest {
     @Test
     void a_null_inside_a_value_tags_the_other_values_of_that_place() {
         List<Object> values = List.of(new Stamped<>("a", 0), new Stamped<>(null, 0));
-        VarTypes.Field type =
-                new VarTypes(ValueType.of(int.class), List.of(1), true).field(ValueType.of(Stamped.class), values);
+        ApalacheTypes.Field type =
+                new ApalacheTypes(ValueType.of(int.class), List.of(1), true).field(ValueType.of(Stamped.class), values);
         Json tagged = type.tagging().apply(Encoding.of(values.get(0)));
 
         assertThat(type.type()).isEqualTo("{ value: None(UNIT) | non_null(Str), time: Int }");
         assertThat(tagged.compact()).startsWith("{\"value\":{\"tag\":\"non_null\",\"value\":\"a\"},");
-        assertThat(VarTypes.withoutTags(tagged)).isEqualTo(Encoding.of(values.get(0)));
+        assertThat(ApalacheTypes.withoutTags(tagged)).isEqualTo(Encoding.of(values.get(0)));
     }
 
     @Test

@@ -89,11 +89,11 @@ class ValueTypeTest {
 
     @Test
     void arguments_are_resolved_through_superclasses_of_processes_and_rounds() {
-        Scope open = Scope.of(Derived.class);
+        TypeResolver open = TypeResolver.of(Derived.class);
 
         assertThat(brief(open.input())).isEqualTo("Optional<Pair<V, V>>");
-        assertThat(open.output().kind()).isEqualTo(Kind.LONG);
-        assertThat(brief(Scope.of(Derived.class, String.class).message(Base.SaysOutput.class)))
+        assertThat(open.output().kind()).isEqualTo(ValueKind.LONG);
+        assertThat(brief(TypeResolver.of(Derived.class, String.class).message(Base.SaysOutput.class)))
                 .isEqualTo("Pair<List<Long>, Pair<String, String>>");
     }
 
@@ -107,7 +107,7 @@ class ValueTypeTest {
     void a_wildcard_is_its_bound_and_a_raw_type_has_open_variables() {
         assertThat(sample("wildcard").content().constants()).containsExactly(Sign.PLUS, Sign.MINUS);
         assertThat(sample("raw").isRaw()).isTrue();
-        assertThat(sample("raw").components().get(0).type().kind()).isEqualTo(Kind.VARIABLE);
+        assertThat(sample("raw").components().get(0).type().kind()).isEqualTo(ValueKind.VARIABLE);
         assertThat(sample("pairs").isRaw()).isFalse();
     }
 
@@ -120,20 +120,20 @@ class ValueTypeTest {
 
     @Test
     void recursion_is_found_with_its_path() {
-        assertThat(Place.of(sample("log")).recursion().map(Place::path)).contains("Log.tail");
-        assertThat(Place.of(sample("nest")).recursion().map(Place::path)).contains("Nest.left");
+        assertThat(TypePath.of(sample("log")).recursion().map(TypePath::path)).contains("Log.tail");
+        assertThat(TypePath.of(sample("nest")).recursion().map(TypePath::path)).contains("Nest.left");
     }
 
     @Test
     void a_class_that_occurs_in_its_own_arguments_is_not_recursive() {
-        assertThat(Place.of(sample("pairs")).recursion()).isEmpty();
-        assertThat(Place.of(sample("phantom")).recursion()).isEmpty();
+        assertThat(TypePath.of(sample("pairs")).recursion()).isEmpty();
+        assertThat(TypePath.of(sample("phantom")).recursion()).isEmpty();
     }
 
     @Test
     void an_unknown_type_is_found_with_its_path() {
-        Place found = Place.of(sample("array"))
-                .first(type -> type.kind() == Kind.OTHER)
+        TypePath found = TypePath.of(sample("array"))
+                .first(type -> type.kind() == ValueKind.OTHER)
                 .orElseThrow();
 
         assertThat(found.type() + found.where()).isEqualTo("java.lang.Thread (at Pair.second)");
@@ -141,19 +141,19 @@ class ValueTypeTest {
 
     @Test
     void searches_end_on_recursive_and_expanding_types() {
-        assertThat(Place.of(sample("log")).first(type -> false)).isEmpty();
-        assertThat(Place.of(sample("nest")).first(type -> false).map(Place::expands))
+        assertThat(TypePath.of(sample("log")).first(type -> false)).isEmpty();
+        assertThat(TypePath.of(sample("nest")).first(type -> false).map(TypePath::expands))
                 .contains(true);
-        assertThat(Place.of(sample("nest")).firstNamed(type -> false)).isEmpty();
-        assertThat(Place.of(sample("nest"))
-                        .firstNamed(type -> type.kind() == Kind.OTHER)
-                        .map(Place::path))
+        assertThat(TypePath.of(sample("nest")).firstNamed(type -> false)).isEmpty();
+        assertThat(TypePath.of(sample("nest"))
+                        .firstNamed(type -> type.kind() == ValueKind.OTHER)
+                        .map(TypePath::path))
                 .contains("Nest.owner");
     }
 
     @Test
-    void records_are_read_by_their_fields_and_made_by_their_constructors() throws RecordClass.Rejected {
-        RecordClass spans = RecordClass.of(Span.class);
+    void records_are_read_by_their_fields_and_made_by_their_constructors() throws RecordReflection.Rejected {
+        RecordReflection spans = RecordReflection.of(Span.class);
 
         assertThat(spans.parts(spans.make(new Object[] {2, 1}))).containsExactly(2, 2);
         assertThatThrownBy(() -> spans.makeExactly(new Object[] {2, 1}, (held, given) -> !Objects.equals(held, given)))

@@ -3,10 +3,10 @@ package dev.earshot.verifier.bytecode;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.LocalClaim;
-import dev.earshot.specs.OfPart;
 import dev.earshot.specs.PairClaim;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceSpecBuilder;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
@@ -31,8 +31,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.StatedClaim.At;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
 import dev.earshot.verifier.transition.StatedClaim.Kind;
@@ -55,7 +55,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final int rounds;
     private final RoundOrder order;
-    private final GuideChecks<P> checks;
+    private final ProofGuidanceCheck<P> checks;
 
     ClaimReader(Spec<P> spec, Machine machine, Protocol<P> protocol) {
         this.spec = spec;
@@ -63,8 +63,8 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.rounds = protocol.rounds().size();
         this.order = machine.model.order();
-        this.checks =
-                new GuideChecks<>(spec, (where, why) -> machine.refusals.add(place(where), why, "the specification"));
+        this.checks = new ProofGuidanceCheck<>(
+                spec, (where, why) -> machine.refusals.add(place(where), why, "the specification"));
     }
 
     static CodePlace place(StackTraceElement where) {
@@ -217,7 +217,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                     everyRound(),
                     round -> List.of(new Val.Process(p, view(Tense.NOW, round, false)), Val.integer(heard)));
             Set<String> unenforceable = spec.assumptions().stream()
-                    .filter(it -> !new OfPart<>(spec).isAwaited(it))
+                    .filter(it -> !new SequenceSpecBuilder<>(spec).isAwaited(it))
                     .map(Assumption::name)
                     .collect(Collectors.toSet());
             return new Enforced(each.name(), claim.where(), p, heard, claim.at(), unenforceable);
@@ -328,14 +328,14 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         return new Val.Global(new View(Tense.AFTER, phase, order.place(round + 1), false));
     }
 
-    List<RoundChain> terminations() {
+    List<GoodRoundChain> terminations() {
         return spec.terminations().stream().map(this::termination).toList();
     }
 
-    private RoundChain termination(GoodPhases<P> phases) {
+    private GoodRoundChain termination(GoodPhases<P> phases) {
         Optional<GuidedClaim> start =
                 phases.start().map(claim -> reached(claim.claim(), claim.name(), claim.where(), order.opening()));
-        List<RoundChain.Link> links = new ArrayList<>();
+        List<GoodRoundChain.Link> links = new ArrayList<>();
         for (int i = 0; i < phases.links().size(); i++) {
             GoodPhases.Link<P> link = phases.links().get(i);
             int round = order.inPhases(i);
@@ -348,11 +348,11 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
             GuidedClaim reached =
                     guided(reached(link.claim(), link.reached(), link.where(), order.place(round + 1)), names);
             checks.requireExistential(phases.nameOf(link), List.of(reached));
-            links.add(new RoundChain.Link(conditions, reached));
+            links.add(new GoodRoundChain.Link(conditions, reached));
         }
         checks.requireExistential(
-                phases.name(), links.stream().map(RoundChain.Link::reached).toList());
-        return new RoundChain(phases.name(), place(phases.where()), start, links);
+                phases.name(), links.stream().map(GoodRoundChain.Link::reached).toList());
+        return new GoodRoundChain(phases.name(), place(phases.where()), start, links);
     }
 
     private GuidedClaim reached(Object claim, String name, StackTraceElement where, int round) {

@@ -3,25 +3,25 @@ package dev.earshot.verifier.bytecode;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.HeldRounds;
+import dev.earshot.specs.loading.RoundFieldComparison;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.TypeArguments;
-import dev.earshot.specs.parts.Part;
+import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.FieldUses;
+import dev.earshot.verifier.bytecode.classes.FieldLineLocator;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Constants;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.iteration.Iterations;
-import dev.earshot.verifier.bytecode.iteration.Operators;
+import dev.earshot.verifier.bytecode.iteration.IterationDispatcher;
+import dev.earshot.verifier.bytecode.iteration.MailboxOperatorFactory;
 import dev.earshot.verifier.bytecode.values.Fitting;
 import dev.earshot.verifier.bytecode.values.Numbers;
-import dev.earshot.verifier.bytecode.values.PartField;
 import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.SequencePartField;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
@@ -46,7 +46,7 @@ import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Sequencing;
+import dev.earshot.verifier.transition.SequenceFacts;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -72,7 +72,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final ProcessHost<P> host;
     private final Machine machine;
-    private final Iterations iterations = new Iterations();
+    private final IterationDispatcher iterations = new IterationDispatcher();
     private final Model model;
     private final Output output;
     private final Enough enough;
@@ -107,7 +107,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             }
         });
         InitialState initial = initial();
-        Handover handover = new Handover(machine, initial, this::start);
+        HandoverReader handover = new HandoverReader(machine, initial, this::start);
         List<RoundRelation> rounds = new ArrayList<>();
         for (int i = 0; i < protocol.rounds().size(); i++) {
             rounds.add(round(i, handover));
@@ -125,18 +125,19 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 claims.enforced(),
                 claims.claims(),
                 claims.terminations(),
-                Sequencing.of(model.order().opening(), model.order().perPhase(), handover.operations));
+                SequenceFacts.of(model.order().opening(), model.order().perPhase(), handover.operations));
     }
 
     /** A constant of one process must be the same in the next one that is made. */
-    private void requireSameConstants(Part part) {
+    private void requireSameConstants(SequencePart part) {
         Object sample = part.in(host.process());
         Object other = part.in(protocol.make());
         for (Field field : Model.fields(part.type())) {
             if (Modifier.isFinal(field.getModifiers()) && !field.isSynthetic() && !isVariable(field)) {
                 Object one = Constants.value(field, sample);
                 Object two = Constants.value(field, other);
-                if (!Constants.areSame(one, two) && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
+                if (!Constants.areSame(one, two)
+                        && !new RoundFieldComparison(sample, other, Content::same).areAlike(one, two)) {
                     throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and " + two
                             + " in the next; processes are alike, so constants are the same at all of them");
                 }
@@ -189,14 +190,14 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         });
         heap.forEach((key, value) -> {
             // validation compares the state after init
-            if (PartField.isKey(key)
-                    && !(model.hasCollections() && isVariable(PartField.of(key)))
+            if (SequencePartField.isKey(key)
+                    && !(model.hasCollections() && isVariable(SequencePartField.of(key)))
                     && !(model.whole().isSequence() && machine.refusals.mark() > 0)) {
-                requireAsInSample(PartField.of(key), model.owner(key).in(host.process()), value);
+                requireAsInSample(SequencePartField.of(key), model.owner(key).in(host.process()), value);
             }
         });
         model.derive(heap, machine.target.defined);
-        heap.keySet().removeIf(key -> PartField.isKey(key) && !isVariable(PartField.of(key)));
+        heap.keySet().removeIf(key -> SequencePartField.isKey(key) && !isVariable(SequencePartField.of(key)));
         return heap;
     }
 
@@ -252,7 +253,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     private Object[] fieldsOf(P process) {
         return model.keys().stream()
-                .map(key -> Constants.value(PartField.of(key), model.owner(key).in(process)))
+                .map(key -> Constants.value(
+                        SequencePartField.of(key), model.owner(key).in(process)))
                 .toArray();
     }
 
@@ -296,7 +298,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         } catch (Unreadable problem) {
             machine.refusals.add(
                     problem.field()
-                            .flatMap(FieldUses::first)
+                            .flatMap(FieldLineLocator::first)
                             .orElse(at(code, heap).site()),
                     problem);
         } catch (Machine.NeverReturns never) {
@@ -329,7 +331,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 heap, (Var) part.pid(), run(model.part(part.view()).type(), "init", INIT, List.of(part, input), heap));
     }
 
-    private RoundRelation round(int index, Handover handover) {
+    private RoundRelation round(int index, HandoverReader handover) {
         Object round = host.roundAt(index);
         View view = new View(Tense.NOW, Vocabulary.phase(), index, false)
                 .of(model.whole().running(index));
@@ -372,7 +374,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 round.getClass(), "update", UPDATE, List.of(machine.constants.of(round), Val.Mailbox.RECEIVED), heap);
         List<Datum> values = values(heap, p, update);
         if (!machine.target.tentative.isEmpty()) {
-            Operators.prune(machine.target, values);
+            MailboxOperatorFactory.prune(machine.target, values);
         }
         defined.addAll(machine.target.defined);
         List<MailboxOperator> operators = machine.target.operators;

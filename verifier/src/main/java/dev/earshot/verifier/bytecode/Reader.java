@@ -8,14 +8,14 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.FieldUses;
-import dev.earshot.verifier.bytecode.classes.Mentions;
+import dev.earshot.verifier.bytecode.classes.FieldLineLocator;
+import dev.earshot.verifier.bytecode.classes.MentionedConstants;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.SourceLines;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
-import dev.earshot.verifier.bytecode.iteration.Iterations;
+import dev.earshot.verifier.bytecode.iteration.IterationDispatcher;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
@@ -100,8 +100,8 @@ public final class Reader {
                     .process();
             Refusals ignored = new Refusals(new SourceLines(List.of()));
             Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
-            machine.iteration = new Iterations();
-            return Constructors.invariants(machine, system.model().variables());
+            machine.iteration = new IterationDispatcher();
+            return ConstructorInvariants.invariants(machine, system.model().variables());
         });
     }
 
@@ -129,16 +129,20 @@ public final class Reader {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
         RoundSystem said = read.orElseThrow();
-        RoundSystem system = Presence.use(said, ExactFields.inexactInGiven(protocol, said));
+        RoundSystem system = Presence.use(said, OverflowFreeFields.inexactInGiven(protocol, said));
         UnaryOperator<Term> restated = Presence.restating(said, system);
         closing.forEach(rule -> rules.accept(rule.map(restated)));
         return new Reading(
-                Optional.of(said.view()), Optional.of(system.view()), List.of(), notes, Mentions.of(protocol));
+                Optional.of(said.view()),
+                Optional.of(system.view()),
+                List.of(),
+                notes,
+                MentionedConstants.of(protocol));
     }
 
     private static void refuse(Protocol<?> protocol, Unreadable problem, Refusals refusals) {
         problem.field()
-                .flatMap(FieldUses::first)
+                .flatMap(FieldLineLocator::first)
                 .ifPresentOrElse(
                         site -> refusals.add(site, problem),
                         () -> refusals.add(

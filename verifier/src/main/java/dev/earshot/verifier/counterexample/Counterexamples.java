@@ -28,11 +28,11 @@ import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligation.Kind;
-import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -135,7 +135,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             computed = new ArrayList<>(system.rounds().get(obligation.round()).defined());
         }
         List<GuidedClaim> claims = new ArrayList<>(system.claims());
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             chain.links().forEach(link -> claims.add(link.reached()));
         }
         int here = obligation.round();
@@ -179,11 +179,12 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             return new Execution.Undefined("it is false for the parameters " + parameters
                     + ", with which no process can be made: " + e.getMessage() + "; a constraint can exclude them");
         }
-        Origin origin = obligation.origin();
+        OperationOrigin origin = obligation.origin();
         if (obligation.kind() == Kind.IN_RANGE || !isExecuted(origin)) {
-            String state = origin == Origin.GIVEN ? "an initial state" : "a state that satisfies the invariants";
+            String state =
+                    origin == OperationOrigin.GIVEN ? "an initial state" : "a state that satisfies the invariants";
             return new Execution.Undefined(
-                    origin == Origin.INIT
+                    origin == OperationOrigin.INIT
                             ? "it is false for some inputs"
                             : "it is false in " + state + ", of " + group(decoding));
         }
@@ -209,7 +210,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether a step in lock-step runs that code on the state of the model. */
-    private static boolean isExecuted(Origin origin) {
+    private static boolean isExecuted(OperationOrigin origin) {
         return switch (origin) {
             case CONSTRAINT, INIT, GIVEN, ASSUMPTION, CONDITION, ENFORCED, ENOUGH -> false;
             case OUTPUT, SEND, STATE_CLAIM, START, UPDATE, STEP_CLAIM, STATEMENT -> true;
@@ -224,8 +225,10 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         return operation.where().equals(obligation.where()) && obligation.name().contains(operation.what());
     }
 
-    private static boolean isAboutState(Origin origin) {
-        return origin == Origin.STATE_CLAIM || origin == Origin.START || origin == Origin.OUTPUT;
+    private static boolean isAboutState(OperationOrigin origin) {
+        return origin == OperationOrigin.STATE_CLAIM
+                || origin == OperationOrigin.START
+                || origin == OperationOrigin.OUTPUT;
     }
 
     private static dev.earshot.specs.lockstep.Moment moment(StructureReader decoding, int round) {
@@ -335,7 +338,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     /** Whether the code throws whenever the operation is not defined. */
     private boolean isExact(ProofObligation obligation, RoundRelation relation) {
         List<GuidedClaim> claims = new ArrayList<>(system.claims());
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             chain.start().ifPresent(claims::add);
             chain.links().forEach(link -> claims.add(link.reached()));
         }

@@ -7,8 +7,8 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
@@ -59,8 +59,8 @@ public final class Culprits {
     }
 
     private Optional<GuidedClaim> stated(String name) {
-        for (RoundChain chain : read.terminations()) {
-            for (RoundChain.Link link : chain.links()) {
+        for (GoodRoundChain chain : read.terminations()) {
+            for (GoodRoundChain.Link link : chain.links()) {
                 if (name.equals(chain.name() + ": " + link.reached().name())
                         || name.equals(link.reached().name())) {
                     return Optional.of(link.reached());

@@ -21,8 +21,8 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.reduction.Unrolling;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -127,7 +127,7 @@ public final class Runs {
      * The sequent whose counterexamples are the runs of this many rounds after which the state is one from which the
      * good rounds start. Empty if no phase starts there, or if they start from any state.
      */
-    public Optional<Sequent> starting(RoundChain chain, int rounds) {
+    public Optional<Sequent> starting(GoodRoundChain chain, int rounds) {
         return !system.places().startsPhase(rounds)
                 ? Optional.empty()
                 : chain.start()

@@ -13,7 +13,7 @@ import dev.earshot.specs.sampling.GuidedRuns;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.sampling.Shrinker;
-import dev.earshot.verifier.explore.question.NeverReached;
+import dev.earshot.verifier.explore.question.UnreachabilitySpec;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -128,17 +128,18 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      * @param minor the claims whose runs do not shorten the search
      * @hidden
      */
-    public record Aim(int fewest, int most, int longest, OptionalInt suspect, Set<String> minor) {
-        private static final Aim ANYWHERE = new Aim(1, LARGEST_LEAST, Integer.MAX_VALUE, OptionalInt.empty(), Set.of());
+    public record SamplingFocus(int fewest, int most, int longest, OptionalInt suspect, Set<String> minor) {
+        private static final SamplingFocus ANYWHERE =
+                new SamplingFocus(1, LARGEST_LEAST, Integer.MAX_VALUE, OptionalInt.empty(), Set.of());
     }
 
     private record Group(int n, Map<String, Integer> parameters) {}
 
     private final Stage stage;
-    private final Aim aim;
+    private final SamplingFocus aim;
     private final BooleanSupplier cancelled;
     private final SplittableRandom random;
-    private final ParameterEdges<P> parameters;
+    private final BoundaryParameterSampler<P> parameters;
     private final Set<String> claims = new HashSet<>();
     private final Map<String, Trace> found = new LinkedHashMap<>();
     private final Map<Group, Optional<GuidedRuns<P>>> groups = new HashMap<>();
@@ -149,12 +150,13 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final BitSet groupsSplit = new BitSet();
     private int longest;
 
-    private SampledRuns(Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
+    private SampledRuns(
+            Protocol<P> protocol, Set<String> claims, Stage stage, SamplingFocus aim, BooleanSupplier cancelled) {
         this.stage = stage;
         this.aim = aim;
         this.cancelled = cancelled;
         this.random = new SplittableRandom(stage.seed);
-        this.parameters = new ParameterEdges<>(protocol, random);
+        this.parameters = new BoundaryParameterSampler<>(protocol, random);
         claims.forEach(claim -> this.claims.add(claim.equals(Obligations.DEFINEDNESS) ? Violation.DEFINEDNESS : claim));
     }
 
@@ -165,14 +167,14 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> Result search(
             Protocol<P> protocol, Set<String> claims, Stage stage, BooleanSupplier cancelled) {
-        return search(protocol, claims, stage, Aim.ANYWHERE, cancelled);
+        return search(protocol, claims, stage, SamplingFocus.ANYWHERE, cancelled);
     }
 
     /**
      * As {@link #search(Protocol, Set, Stage, BooleanSupplier)}, within the groups and lengths that the aim gives.
      */
     public static <P extends RoundProcess<?, ?>> Result search(
-            Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
+            Protocol<P> protocol, Set<String> claims, Stage stage, SamplingFocus aim, BooleanSupplier cancelled) {
         return new SampledRuns<>(protocol, claims, stage, aim, cancelled).result(protocol);
     }
 
@@ -419,7 +421,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     }
 
     private Optional<Trace> reached(Protocol<P> instance, GuidedRuns.Hit hit) {
-        Protocol<P> never = instance.withClaims(NeverReached.of(instance.spec(), hit.claim()));
+        Protocol<P> never = instance.withClaims(UnreachabilitySpec.of(instance.spec(), hit.claim()));
         return Trace.execute(never, hit.schedule(), hit.claim())
                 .violation()
                 .filter(violation -> violation.claim().equals(hit.claim()))

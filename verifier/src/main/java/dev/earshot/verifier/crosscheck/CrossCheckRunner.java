@@ -1,7 +1,7 @@
 package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.verifier.proof.ProofContext;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public final class CrossCheckRunner {
     private final Map<RequiredCheck, CrossCheck> checks = new EnumMap<>(RequiredCheck.class);
-    private final Scheduler scheduler;
+    private final VerificationScheduler scheduler;
 
     /** Checks that have not begun. */
     public CrossCheckRunner(ReadProtocol<?> subject) {

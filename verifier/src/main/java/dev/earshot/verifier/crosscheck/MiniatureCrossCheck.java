@@ -4,16 +4,16 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.bytecode.guards.Miniature;
+import dev.earshot.verifier.bytecode.guards.MiniatureProtocol;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.validation.RunCase;
+import dev.earshot.verifier.validation.WholeRunValidation;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Validates the reader on code that only large groups, late phases or long collections reach. It reads each {@link
- * Miniature} of the algorithm, and compares it with its running code. The claims may be false of such a copy, but the
+ * MiniatureProtocol} of the algorithm, and compares it with its running code. The claims may be false of such a copy, but the
  * reader must be right about any code that it admits.
  */
 @NullMarked
@@ -47,7 +47,7 @@ final class MiniatureCrossCheck implements CrossCheck {
                 .of(
                         LeftOut.class,
                         () -> List.of(original.code().ofAll(), options.validationCases(), options.validationSeed()))
-                .orElse(() -> new LeftOut(Miniature.of(original.protocol()).stream()
+                .orElse(() -> new LeftOut(MiniatureProtocol.of(original.protocol()).stream()
                         .filter(copy -> !isCompared(copy))
                         .map(copy -> "code that only large numbers reach may not be validated, since " + copy
                                 + " cannot be made or read")
@@ -55,7 +55,7 @@ final class MiniatureCrossCheck implements CrossCheck {
         return CheckResult.of(leftOut.notes());
     }
 
-    private boolean isCompared(Miniature copy) {
+    private boolean isCompared(MiniatureProtocol copy) {
         try {
             return copy.load().map(it -> isCompared(it)).orElse(false);
         } catch (AssertionError difference) {
@@ -74,7 +74,8 @@ final class MiniatureCrossCheck implements CrossCheck {
         long seed = original.options().validationSeed();
         int rounds = copy.roundOrder().opening() + PHASES * copy.roundOrder().perPhase();
         return DeepStack.call(() -> {
-            RunCase<P> runs = new RunCase<>(copy, reading.read().orElseThrow().model(), reading.constants());
+            WholeRunValidation<P> runs =
+                    new WholeRunValidation<>(copy, reading.read().orElseThrow().model(), reading.constants());
             SIZES.forEach(n -> runs.drawn(n, rounds, seed + n, EFFORT));
             return true;
         });

@@ -6,7 +6,7 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.store.ProtocolCode;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.PremiseCheck;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossChec
                 .toList();
         PremiseCheck<P> check = new PremiseCheck<>(
                 subject.protocol(), subject.asRead(), subject.simplified(), context.system, obligations);
-        ProtocolCode code = subject.code();
+        ProtocolCodeDigests code = subject.code();
         int cases = subject.options().validationCases();
         long seed = subject.options().validationSeed();
         return subject.results()

@@ -7,14 +7,14 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.proof.Decisions;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.Collection;
 import java.util.List;
@@ -50,7 +50,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
         return decisions.areProved() && !decisions.byObligation().isEmpty()
                 ? Optional.of(of(Stream.concat(
                                 system.claims().stream().map(GuidedClaim::name),
-                                system.terminations().stream().map(RoundChain::name))
+                                system.terminations().stream().map(GoodRoundChain::name))
                         .toList()))
                 : Optional.empty();
     }
@@ -72,7 +72,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
     }
 
     /** Why there is nothing to check; empty if a claim is proved and the verification goes on. */
-    Optional<String> obstacle(Scheduler scheduler) {
+    Optional<String> obstacle(VerificationScheduler scheduler) {
         if (scheduler.isCancelled()) {
             return Optional.of("the verification is cancelled");
         }
@@ -80,7 +80,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
     }
 
     /** Why the claims are not tried on runs; empty if they are. */
-    Optional<String> obstacleToRuns(Scheduler scheduler) {
+    Optional<String> obstacleToRuns(VerificationScheduler scheduler) {
         return extent == Extent.ASSUMPTIONS ? Optional.of("no claim about runs is proved") : obstacle(scheduler);
     }
 
@@ -116,7 +116,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
                 .map(GoodPhases::name)
                 .findFirst()
                 .orElse(broken.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : broken);
-        throw Internals.disagreement(instance, claim, run);
+        throw ApiTypeFactory.disagreement(instance, claim, run);
     }
 
     /** Makes runs. What is proved must run, so an engine's refusal ends the verification. */

@@ -2,12 +2,12 @@ package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.session.Scheduler;
-import dev.earshot.verifier.store.ProtocolCode;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
 
 /**
@@ -20,15 +20,19 @@ import dev.earshot.verifier.transition.RoundSystem;
 public record ReadProtocol<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
         Reading reading,
-        ProtocolCode code,
-        Backend.Setup setup,
+        ProtocolCodeDigests code,
+        VerificationBackend.Setup setup,
         Options options,
-        Results results,
-        Scheduler scheduler) {
+        TaskResultCache results,
+        VerificationScheduler scheduler) {
     /** The subject of a validation with all the cases that the user has asked for. */
     public ReadProtocol(
-            Protocol<P> protocol, Reading reading, Backend.Setup setup, Results results, Scheduler scheduler) {
-        this(protocol, reading, new ProtocolCode(protocol), setup, setup.options(), results, scheduler);
+            Protocol<P> protocol,
+            Reading reading,
+            VerificationBackend.Setup setup,
+            TaskResultCache results,
+            VerificationScheduler scheduler) {
+        this(protocol, reading, new ProtocolCodeDigests(protocol), setup, setup.options(), results, scheduler);
     }
 
     /** The system as the code says it. */

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.crosscheck;
 
-import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.List;
@@ -22,7 +22,7 @@ final class SecondSolverCrossCheck implements CrossCheck {
         if (proofs.certificates().isEmpty()) {
             return CheckResult.skipped("the proofs of a part are checked with those of its sequence");
         }
-        SecondOpinion opinion = Internals.opinion(
+        SecondOpinion opinion = ApiTypeFactory.opinion(
                 subject.scheduler().workers(),
                 subject.setup().second().get(),
                 proofs.context().prover,

@@ -2,7 +2,7 @@ package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.validation.Forms;
+import dev.earshot.verifier.validation.SimplificationCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -25,13 +25,13 @@ final class SimplificationCrossCheck implements CrossCheck {
             task = Optional.of(subject.scheduler()
                     .later(
                             "validation of the simplifier",
-                            () -> Forms.of(subject.asRead(), subject.simplified()).stream()
+                            () -> SimplificationCheck.of(subject.asRead(), subject.simplified()).stream()
                                     .flatMap(part -> compare(part).notes().stream())
                                     .toList()));
         }
     }
 
-    private Gaps compare(Forms.Equivalence part) {
+    private Gaps compare(SimplificationCheck.Equivalence part) {
         Settings proving = subject.options().proving();
         return subject.results()
                 .of(Gaps.class, () -> List.of(part, proving))

@@ -13,9 +13,9 @@ import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Coordination;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.BeyondLimits;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +49,9 @@ final class SmallGroupExplorations<P extends RoundProcess<?, ?>> {
 
     private final ProvedClaims proved;
     private final Budget budget;
-    private final Results results;
+    private final TaskResultCache results;
     private final Supplier<List<?>> inputs;
-    private final Scheduler scheduler;
+    private final VerificationScheduler scheduler;
     private final List<Future<Explored>> tasks = new ArrayList<>();
 
     /**
@@ -64,9 +64,9 @@ final class SmallGroupExplorations<P extends RoundProcess<?, ?>> {
             AllowedGroups<P> groups,
             ProvedClaims proved,
             long states,
-            Results results,
+            TaskResultCache results,
             Supplier<List<?>> inputs,
-            Scheduler scheduler) {
+            VerificationScheduler scheduler) {
         this.proved = proved;
         this.budget = new Budget(states, MEMORY, Optional.empty(), STEPS * states);
         this.results = results;
@@ -107,7 +107,7 @@ final class SmallGroupExplorations<P extends RoundProcess<?, ?>> {
 
     /** Only an exploration that took place is stored. */
     private Explored stored(int n, Protocol<P> instance) {
-        Results.Entry<Explored> entry = results.of(
+        TaskResultCache.Entry<Explored> entry = results.of(
                 Explored.class, () -> List.of(inputs.get(), proved, n, instance.parameters(), budget.states()));
         return entry.find().orElseGet(() -> {
             Explored found = ProvedClaims.running(instance, n, () -> explored(n, instance));

@@ -2,20 +2,20 @@ package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.ProtocolCode;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.validation.BranchCases;
-import dev.earshot.verifier.validation.BranchCases.Reached;
-import dev.earshot.verifier.validation.Part;
+import dev.earshot.verifier.validation.BranchCoverageCases;
+import dev.earshot.verifier.validation.BranchCoverageCases.BranchCoverage;
+import dev.earshot.verifier.validation.ValidationUnit;
 import dev.earshot.verifier.validation.Validator;
 import dev.earshot.verifier.validation.Way;
 import java.util.ArrayList;
@@ -40,17 +40,17 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
     private final Protocol<P> protocol;
     private final RoundSystem read;
     private final RoundSystem proved;
-    private final ProtocolCode code;
+    private final ProtocolCodeDigests code;
     private final Options options;
-    private final Results results;
-    private final Scheduler scheduler;
+    private final TaskResultCache results;
+    private final VerificationScheduler scheduler;
     private final List<Future<List<Validated>>> parts = new ArrayList<>();
 
     /** How far what was read was compared with the running code, and a note on each thing that was left out. */
     record Comparison(Report.Validation validation, List<String> gaps) {}
 
     /** What the cases of a part reached, and the ways that they missed as reports name them. */
-    private record Validated(Reached reached, List<String> missed) {}
+    private record Validated(BranchCoverage reached, List<String> missed) {}
 
     TranslationCrossCheck(ReadProtocol<P> subject) {
         this.protocol = subject.protocol();
@@ -67,10 +67,10 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         if (!parts.isEmpty()) {
             return;
         }
-        List<Part> all = Part.of(read, proved);
+        List<ValidationUnit> all = ValidationUnit.of(read, proved);
         int rounds = read.rounds().size();
         parts.add(scheduler.later("validation of the claims", () -> validated(all.subList(rounds, all.size()))));
-        for (Part round : all.subList(0, rounds)) {
+        for (ValidationUnit round : all.subList(0, rounds)) {
             parts.add(scheduler.later("validation of " + round.name(), () -> validated(List.of(round))));
         }
     }
@@ -102,7 +102,7 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         startOnReading();
         List<Validated> all = new ArrayList<>();
         parts.subList(1, parts.size()).forEach(round -> all.addAll(Workers.result(round)));
-        int skipped = sum(all, Reached::impossible);
+        int skipped = sum(all, BranchCoverage::impossible);
         all.addAll(Workers.result(parts.get(0)));
         List<String> notes = new ArrayList<>();
         int cases = options.validationCases();
@@ -110,7 +110,7 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
             notes.add(Math.min(skipped, cases) + " of " + cases + " random cases were not compared with the running"
                     + " code, since a constructor does not accept their values; more cases make up for that");
         }
-        int leftOut = sum(all, Reached::leftOut);
+        int leftOut = sum(all, BranchCoverage::leftOut);
         if (leftOut > 0) {
             notes.add("translation validation compared " + leftOut + " of the "
                     + sum(all, each -> each.random() + each.aimed())
@@ -118,29 +118,29 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         }
         List<String> missed = new ArrayList<>();
         all.forEach(each -> missed.addAll(each.missed()));
-        int passedOver = sum(all, Reached::passedOver);
+        int passedOver = sum(all, BranchCoverage::passedOver);
         if (passedOver > 0) {
             missed.add("those of " + passedOver
                     + " more conditions, each below many others, were not looked at since that would cost too much");
         }
         Report.Validation validation = new Report.Validation(
                 cases,
-                sum(all, Reached::aimed),
-                sum(all, Reached::ways),
-                sum(all, Reached::taken),
-                sum(all, Reached::nowhere),
+                sum(all, BranchCoverage::aimed),
+                sum(all, BranchCoverage::ways),
+                sum(all, BranchCoverage::taken),
+                sum(all, BranchCoverage::nowhere),
                 missed,
                 all.stream().mapToLong(each -> each.reached().outOfRange()).sum());
-        notes.addAll(Internals.notes(validation));
+        notes.addAll(ApiTypeFactory.notes(validation));
         return new Comparison(validation, notes);
     }
 
-    private static int sum(List<Validated> all, ToIntFunction<Reached> count) {
+    private static int sum(List<Validated> all, ToIntFunction<BranchCoverage> count) {
         return all.stream().map(Validated::reached).mapToInt(count).sum();
     }
 
     /** Validates a round, or statements: those without a stored result share their cases. */
-    private List<Validated> validated(List<Part> alike) {
+    private List<Validated> validated(List<ValidationUnit> alike) {
         return DeepStack.call(() -> {
             List<Task> tasks = alike.stream().map(Task::new).toList();
             List<Task> open =
@@ -155,24 +155,24 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
 
     /** The validation of one part. */
     private final class Task {
-        private final Part part;
+        private final ValidationUnit part;
         private final ReachableCode.Digest executed;
-        private final Results.Entry<Reached> entry;
-        private final Optional<Reached> stored;
+        private final TaskResultCache.Entry<BranchCoverage> entry;
+        private final Optional<BranchCoverage> stored;
         private Optional<Validator<P>> validator = Optional.empty();
 
-        Task(Part part) {
+        Task(ValidationUnit part) {
             this.part = part;
             this.executed =
                     part.round().isPresent() ? code.ofRound(part.round().getAsInt()) : code.ofStatement(part.name());
             this.entry = results.of(
-                    Reached.class,
+                    BranchCoverage.class,
                     () -> List.of(
                             executed,
                             part.formulas(),
                             cases(),
                             options.validationSeed(),
-                            Internals.searching(options)));
+                            ApiTypeFactory.searching(options)));
             this.stored = entry.find();
         }
 
@@ -193,10 +193,10 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
 
         /** Adds the cases for branches that the random ones did not take. */
         Validated finish() {
-            Reached reached = stored.orElseGet(() -> {
-                Prover searcher = scheduler.prover(Internals.searching(options));
+            BranchCoverage reached = stored.orElseGet(() -> {
+                Prover searcher = scheduler.prover(ApiTypeFactory.searching(options));
                 long effort = cases() * (part.round().isPresent() ? ROUND_EFFORT : STATEMENT_EFFORT);
-                return entry.keep(new BranchCases(searcher, read, validator(), effort).run());
+                return entry.keep(new BranchCoverageCases(searcher, read, validator(), effort).run());
             });
             // the lines and names in these texts are no part of the key
             List<Way> ways =

@@ -11,8 +11,8 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
+import dev.earshot.verifier.validation.WholeRunValidation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -136,7 +136,7 @@ final class WholeRunSampler<P extends RoundProcess<?, ?>> {
     private boolean run(Protocol<P> instance, int n, int runs, boolean isFirst, boolean isLong) {
         RoundOrder order = instance.roundOrder();
         int length = order.opening() + Math.max(8, PHASES * order.perPhase());
-        RunCase<P> steps = new RunCase<>(instance, read, constants);
+        WholeRunValidation<P> steps = new WholeRunValidation<>(instance, read, constants);
         boolean isSampled = sample(instance, n, runs, length, steps);
         int longest = length + scaled(LONG_RUN);
         if (isFirst && isLong && !(isSampled && sample(instance, n, 1, longest, steps))) {
@@ -150,7 +150,7 @@ final class WholeRunSampler<P extends RoundProcess<?, ?>> {
     }
 
     /** Tells whether runs could be made up. More input values may satisfy a {@code given} that few do not. */
-    private boolean sample(Protocol<P> instance, int n, int runs, int length, RunCase<P> steps) {
+    private boolean sample(Protocol<P> instance, int n, int runs, int length, WholeRunValidation<P> steps) {
         String why = "no input values are known";
         for (int values : instance.inputs().isKnown() ? List.of(2 + n % 2, 2 * n + 2, 1) : List.<Integer>of()) {
             List<Schedule> schedules = new ArrayList<>();
@@ -184,7 +184,7 @@ final class WholeRunSampler<P extends RoundProcess<?, ?>> {
         return (int) Math.max(1, (long) usual * cases / Validator.CASES);
     }
 
-    private void count(RunCase.Progress progress) {
+    private void count(WholeRunValidation.Progress progress) {
         rounds += progress.rounds();
         cutShort += progress.isCutShort() ? 1 : 0;
     }

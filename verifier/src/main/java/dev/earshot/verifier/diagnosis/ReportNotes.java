@@ -1,7 +1,7 @@
 package dev.earshot.verifier.diagnosis;
 
-import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.RecordAttachment;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,12 +27,12 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks) {
 
     /** The notes that a {@link #view} stands for. Those of any other list are for authors. */
     public static ReportNotes of(List<String> notes) {
-        return Attachment.of(notes, ReportNotes.class).orElseGet(() -> NONE.and(notes));
+        return RecordAttachment.of(notes, ReportNotes.class).orElseGet(() -> NONE.and(notes));
     }
 
     /** The notes as a component of a released record. */
     public List<String> view() {
-        return Attachment.attach(all, this);
+        return RecordAttachment.attach(all, this);
     }
 
     /** Appends notes, each of its kind. */

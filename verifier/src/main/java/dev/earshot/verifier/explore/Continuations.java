@@ -56,7 +56,7 @@ public final class Continuations {
     private static <P extends RoundProcess<?, ?>> Continuation search(
             Protocol<P> protocol, Schedule given, Goal goal, ExplorationOptions options) {
         Schedule run = given.unobserved();
-        Target<P> target = Target.of(protocol, goal);
+        GoalAsClaim<P> target = GoalAsClaim.of(protocol, goal);
         List<Assumption<P>> assumptions = Setup.assumptions(target.protocol(), options);
         protocol.brokenConstraint(run.n(), run.coordination()).ifPresent(broken -> {
             throw new IllegalArgumentException(protocol.name() + " cannot run as given: it demands " + broken);
@@ -65,7 +65,8 @@ public final class Continuations {
         if (broken.isPresent()) {
             return new Continuation.Found(broken.get(), 0, true);
         }
-        RunEnd end = RunEnd.of(protocol, run, options.coordination() == ExplorationOptions.Coordination.TAKING_TURNS);
+        ContinuationStart end = ContinuationStart.of(
+                protocol, run, options.coordination() == ExplorationOptions.Coordination.TAKING_TURNS);
         if (target.reaches() && target.brokenBy(end.root()).isPresent()) {
             return new Continuation.Found(Trace.execute(protocol, run, ""), 0, true);
         }
@@ -89,7 +90,7 @@ public final class Continuations {
     }
 
     private static <P extends RoundProcess<?, ?>> ExploredContinuation explored(
-            Target<P> target, Schedule root, ExplorationOptions options) {
+            GoalAsClaim<P> target, Schedule root, ExplorationOptions options) {
         if (target.isTermination()) {
             return ExploredContinuation.skipped("runs against a termination are only sampled");
         }

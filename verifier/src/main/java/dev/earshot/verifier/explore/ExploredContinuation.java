@@ -32,8 +32,8 @@ record ExploredContinuation(List<Schedule> runs, int impossible, long states, Op
     /** @param setup has an origin, and at most the claim that is to be broken; without one, code is to throw */
     static <P extends RoundProcess<?, ?>> ExploredContinuation of(Setup<P> setup) {
         Schedule root = setup.origin().orElseThrow();
-        if (root.start().orElseThrow().round() > RunEnd.LAST_CHOSEN) {
-            return skipped("runs of more than " + RunEnd.LAST_CHOSEN + " rounds are only sampled");
+        if (root.start().orElseThrow().round() > ContinuationStart.LAST_CHOSEN) {
+            return skipped("runs of more than " + ContinuationStart.LAST_CHOSEN + " rounds are only sampled");
         }
         if (!setup.everyChoice()
                 && !IntStream.range(0, root.coordinators().size())

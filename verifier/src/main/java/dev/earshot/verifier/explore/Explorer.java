@@ -74,8 +74,8 @@ public final class Explorer {
             return found.result();
         }
         Duration used = Duration.ofNanos(System.nanoTime() - started);
-        return InductionOnRuns.completed(
-                kept.summary(), explore(protocol, InductionOnRuns.options(options, found.bound(), used)));
+        return PostInductionExploration.completed(
+                kept.summary(), explore(protocol, PostInductionExploration.options(options, found.bound(), used)));
     }
 
     /**
@@ -225,7 +225,7 @@ public final class Explorer {
                             .widestField(done.plan().setup().protocol().fields()));
         }
         if (summary.claims().stream().anyMatch(result -> result.outcome() == ClaimResult.Outcome.NOT_REFUTED)) {
-            return new Exploration.NotRefuted(summary, Gaps.all(done));
+            return new Exploration.NotRefuted(summary, ExplorationGaps.all(done));
         }
         List<String> unreached = summary.claims().stream()
                 .filter(result -> result.outcome() == ClaimResult.Outcome.NOT_REACHED)
@@ -236,8 +236,9 @@ public final class Explorer {
 
     private static <P extends RoundProcess<?, ?>> ClaimResult result(Searches.Done<P> done, Claim<P> claim, int depth) {
         boolean reachable = claim.kind() == Claim.Kind.REACHABLE;
-        ClaimResult.Outcome unbroken =
-                Gaps.isBeyondBound(done, claim) ? ClaimResult.Outcome.NOT_REFUTED : ClaimResult.Outcome.HOLDS;
+        ClaimResult.Outcome unbroken = ExplorationGaps.isBeyondBound(done, claim)
+                ? ClaimResult.Outcome.NOT_REFUTED
+                : ClaimResult.Outcome.HOLDS;
         return result(
                 done,
                 claim.name(),
@@ -276,7 +277,7 @@ public final class Explorer {
             return ClaimResult.Outcome.UNDECIDED;
         }
         boolean limited = done.findings().undefinedDepth() != Findings.NEVER
-                || !Gaps.common(done).isEmpty();
+                || !ExplorationGaps.common(done).isEmpty();
         return outcome == ClaimResult.Outcome.HOLDS && limited ? ClaimResult.Outcome.NOT_REFUTED : outcome;
     }
 
@@ -301,7 +302,7 @@ public final class Explorer {
      */
     @Deprecated(since = "0.2.0")
     public static dev.earshot.verifier.explore.Exploration explore(Protocol<?> protocol, Options options) {
-        return Forwarding.of(explore(protocol, options.current()));
+        return DeprecatedAnswerAdapter.of(explore(protocol, options.current()));
     }
 
     /**
@@ -312,7 +313,7 @@ public final class Explorer {
     @Deprecated(since = "0.2.0")
     public static List<Need> need(Protocol<?> protocol, Options options) {
         return need(protocol, options.current()).stream()
-                .map(it -> new Need(it.assumption(), it.where(), Forwarding.of(it.without())))
+                .map(it -> new Need(it.assumption(), it.where(), DeprecatedAnswerAdapter.of(it.without())))
                 .toList();
     }
 
@@ -323,7 +324,7 @@ public final class Explorer {
      */
     @Deprecated(since = "0.2.0")
     public static dev.earshot.verifier.explore.Induction induct(Protocol<?> protocol, Options options) {
-        return Forwarding.of(induct(protocol, options.current()));
+        return DeprecatedAnswerAdapter.of(induct(protocol, options.current()));
     }
 
     /**
@@ -337,7 +338,7 @@ public final class Explorer {
             Options options,
             String termination,
             dev.earshot.verifier.explore.Fairness<P> fairness) {
-        return Forwarding.of(cycle(protocol, options.current(), termination, fairness.current()));
+        return DeprecatedAnswerAdapter.of(cycle(protocol, options.current(), termination, fairness.current()));
     }
 
     /**
@@ -348,6 +349,6 @@ public final class Explorer {
     @Deprecated(since = "0.2.0")
     public static Optional<dev.earshot.verifier.explore.StateGraph> graph(
             Protocol<?> protocol, Options options, int most) {
-        return graph(protocol, options.current(), most).map(Forwarding::of);
+        return graph(protocol, options.current(), most).map(DeprecatedAnswerAdapter::of);
     }
 }

@@ -3,7 +3,7 @@ package dev.earshot.verifier.explore;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Domains;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
@@ -84,7 +84,7 @@ public final class Notes {
         if (!options.dropped().isEmpty() && !done.plan().setup().terminations().isEmpty()) {
             notes.add("the good rounds of a termination still satisfy all assumptions");
         }
-        if (Scope.of(done.plan().setup().protocol().type()).input().isMutable()) {
+        if (TypeResolver.of(done.plan().setup().protocol().type()).input().isMutable()) {
             notes.add("only small inputs were tried: at most 2 elements in a list, map or array, and 6 in a set");
         }
         if (done.plan().setup().protocol().isAltered()) {

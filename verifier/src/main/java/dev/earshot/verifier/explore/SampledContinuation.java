@@ -34,11 +34,11 @@ final class SampledContinuation<P extends RoundProcess<?, ?>> {
     /** Longer runs are left with the losses that they have. */
     private static final int MOST_TIDIED = 2_000;
 
-    private final Target<P> target;
+    private final GoalAsClaim<P> target;
     private final List<Assumption<P>> assumptions;
     private final ExplorationOptions options;
 
-    SampledContinuation(Target<P> target, List<Assumption<P>> assumptions, ExplorationOptions options) {
+    SampledContinuation(GoalAsClaim<P> target, List<Assumption<P>> assumptions, ExplorationOptions options) {
         this.target = target;
         this.assumptions = assumptions;
         this.options = options;

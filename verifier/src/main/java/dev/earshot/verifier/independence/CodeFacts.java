@@ -6,11 +6,11 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.HeldRounds;
+import dev.earshot.specs.loading.RoundFieldComparison;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.Part;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -75,7 +75,7 @@ public record CodeFacts(
                 // the claims of a part look at states through a view, which hides what they have looked at
                 anything
                         || everything.changesByOthers()
-                        || Inside.whole(protocol).isSequence(),
+                        || ProtocolStructure.whole(protocol).isSequence(),
                 Optional.ofNullable(everything.doubt()));
     }
 
@@ -85,7 +85,7 @@ public record CodeFacts(
      */
     public static <P extends RoundProcess<?, ?>> boolean isConstant(Protocol<P> protocol, IntTerm<P> number) {
         Reach reach = new Reach(new Classes(protocol.type()));
-        Inside.whole(protocol).all().skip(1).forEach(part -> reach.use(part.type()));
+        ProtocolStructure.whole(protocol).all().skip(1).forEach(part -> reach.use(part.type()));
         reach.objects().of(number, "a number", Reach.Because.OF_CLAIM);
         reach.finish();
         return reach.doubt() == null
@@ -137,7 +137,7 @@ public record CodeFacts(
         requireSameConstants(unread, process(protocol).process(), protocol);
         inputs.forEach(input -> unread.objects().owned(input, "an input"));
         unread.finish();
-        Readings.Read read = Readings.of(protocol, checkpoint);
+        TranslationCache.CachedTranslation read = TranslationCache.of(protocol, checkpoint);
         if (unread.doubt() != null || !read.isWhole() || !read.isFaithful(n, protocol.parameters())) {
             return this;
         }
@@ -150,7 +150,8 @@ public record CodeFacts(
                 claimsChange,
                 read.picks()
                         ? everything(protocol, claims, inputs).iteration().doubt()
-                        : PartialClaims.iteration(protocol, read, inputs).flatMap(Iteration::doubt));
+                        : ShortCircuitingClaims.iteration(protocol, read, inputs)
+                                .flatMap(IterationOrderAnalysis::doubt));
     }
 
     /** Whether a process may store a sum in a field. */
@@ -206,7 +207,7 @@ public record CodeFacts(
         ProcessHost<P> host = process(protocol);
         reach.use(protocol.type());
         reach.objects().ofProcess(host.process(), protocol.fields().fields());
-        for (Part part : Inside.whole(protocol).all().toList()) {
+        for (SequencePart part : ProtocolStructure.whole(protocol).all().toList()) {
             for (Class<?> c = part.type(); c != RoundProcess.class; c = c.getSuperclass()) {
                 reach.construct(c);
             }
@@ -232,7 +233,9 @@ public record CodeFacts(
     private static <P extends RoundProcess<?, ?>> void requireSameConstants(
             Reach reach, P process, Protocol<P> protocol) {
         P next = protocol.make();
-        Inside.whole(protocol).all().forEach(part -> requireSameFields(reach, part.in(process), part.in(next)));
+        ProtocolStructure.whole(protocol)
+                .all()
+                .forEach(part -> requireSameFields(reach, part.in(process), part.in(next)));
     }
 
     private static void requireSameFields(Reach reach, Object process, Object next) {
@@ -242,7 +245,8 @@ public record CodeFacts(
                 if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && !field.isSynthetic()) {
                     try {
                         field.setAccessible(true);
-                        if (!new HeldRounds(process, next, Content::same).areAlike(field.get(process), field.get(next))
+                        if (!new RoundFieldComparison(process, next, Content::same)
+                                        .areAlike(field.get(process), field.get(next))
                                 && !Content.same(field.get(process), field.get(next))) {
                             reach.doubt("final field " + field.getName() + " of " + c.getName()
                                     + " differs between processes");

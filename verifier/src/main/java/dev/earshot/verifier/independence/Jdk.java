@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * counts as unknown.
  *
  * <p>Left out on purpose: hash codes and string forms of objects, which may be identities; locale-dependent
- * methods; and parallel streams. {@link Iteration} answers for the order of sets and maps that hash.
+ * methods; and parallel streams. {@link IterationOrderAnalysis} answers for the order of sets and maps that hash.
  */
 final class Jdk {
     private static final String NUMBER =

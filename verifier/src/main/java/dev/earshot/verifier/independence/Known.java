@@ -2,9 +2,7 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.Joint;
 import dev.earshot.specs.Mailbox;
-import dev.earshot.specs.OfPart;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
@@ -13,11 +11,13 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceDriver;
+import dev.earshot.specs.SequenceSpecBuilder;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.heardof.Topology;
 import dev.earshot.specs.heardof.ValueFaults;
-import dev.earshot.specs.parts.Side;
+import dev.earshot.specs.parts.SequenceSide;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -64,7 +64,7 @@ final class Known {
                 default -> Use.ANYTHING;
             };
         }
-        if (owner == Joint.class || owner.getPackageName().equals(Side.class.getPackageName())) {
+        if (owner == SequenceDriver.class || owner.getPackageName().equals(SequenceSide.class.getPackageName())) {
             // they only pass calls on to the parts, whose methods are all looked at
             return name.equals("handedOver") ? Use.ROUND_NUMBER : Use.NOTHING;
         }
@@ -112,7 +112,7 @@ final class Known {
             return descriptor.startsWith("(Ldev/earshot/specs/Pid;)") ? Use.PROCESS : Use.NOTHING;
         }
         boolean stating = owner.getNestHost() == Spec.class
-                || owner == OfPart.class
+                || owner == SequenceSpecBuilder.class
                 || owner == GoodPhases.class
                 || owner == Consensus.class
                 || owner.getPackageName().equals(PerRound.class.getPackageName())

@@ -4,8 +4,8 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.parts.Part;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.independence.ClassCode.Signature;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
@@ -68,8 +68,8 @@ final class LastingObjects {
     /** The process whose state is explored, and all to which it leads. */
     void ofProcess(RoundProcess<?, ?> it, List<Field> stateFields) {
         state = stateFields;
-        Part.of(it).all().forEach(part -> processes.add(part.in(it)));
-        Part.of(it).all().forEach(part -> of(part.in(it), "the process", Reach.Because.OF_PROCESS));
+        SequencePart.of(it).all().forEach(part -> processes.add(part.in(it)));
+        SequencePart.of(it).all().forEach(part -> of(part.in(it), "the process", Reach.Because.OF_PROCESS));
     }
 
     /** The value of a static field. */
@@ -102,13 +102,13 @@ final class LastingObjects {
 
     /** A value of which each process has its own copy, so that it may change. */
     void owned(Object value, String where) {
-        if (value == null || value instanceof PidMap || !Parts.isComposite(value)) {
+        if (value == null || value instanceof PidMap || !CompositeValues.isComposite(value)) {
             of(value, where, Reach.Because.OF_PROCESS);
         } else if (copied.add(value)) {
             if (!value.getClass().isArray() && !(value instanceof Collection || value instanceof Map)) {
                 reach.use(value.getClass());
             }
-            for (Object part : Parts.of(value)) {
+            for (Object part : CompositeValues.of(value)) {
                 owned(part, where);
             }
         }

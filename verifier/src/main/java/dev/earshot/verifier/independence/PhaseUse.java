@@ -13,9 +13,9 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds the coarsest {@link Clocks} under which a relation and its claims cannot tell a state from the one that stands for
+ * Finds the coarsest {@link TimestampAbstraction} under which a relation and its claims cannot tell a state from the one that stands for
  * it. Each comparison must have one result in both, and each phase that is stored must be early, recent, or a copy.
  */
 @NullMarked
@@ -51,8 +51,8 @@ final class PhaseUse {
     }
 
     private final RoundSystem system;
-    private final Magnitudes magnitudes;
-    private final Certainty certainty;
+    private final PhaseGrowthAnalysis magnitudes;
+    private final IntervalAnalysis certainty;
     private final int n;
     private final BiFunction<RoundRelation, String, CodePlace> assignments;
     private final List<GuidedClaim> claims = new ArrayList<>();
@@ -77,7 +77,7 @@ final class PhaseUse {
     PhaseUse(
             RoundSystem system,
             int n,
-            Magnitudes magnitudes,
+            PhaseGrowthAnalysis magnitudes,
             Set<String> names,
             Phases.Numbering coordinators,
             BiFunction<RoundRelation, String, CodePlace> assignments) {
@@ -85,14 +85,14 @@ final class PhaseUse {
         this.n = n;
         this.magnitudes = magnitudes;
         this.certainty =
-                new Certainty(magnitudes, Limits.ROUNDS / system.rounds().size());
+                new IntervalAnalysis(magnitudes, Limits.ROUNDS / system.rounds().size());
         this.coordinators = coordinators;
         this.assignments = assignments;
         system.claims().stream().filter(claim -> names.contains(claim.name())).forEach(claims::add);
         system.assumptions().stream()
                 .filter(claim -> names.contains(claim.name()))
                 .forEach(claims::add);
-        for (RoundChain good : system.terminations()) {
+        for (GoodRoundChain good : system.terminations()) {
             if (names.contains(good.name())) {
                 good.start().ifPresent(claims::add);
                 good.links().forEach(link -> {
@@ -113,7 +113,7 @@ final class PhaseUse {
                 check(at.formula());
                 check(at.defined());
             }));
-            Clocks clocks = clocks();
+            TimestampAbstraction clocks = clocks();
             requireExact(system.initial().defined());
             conditions.forEach(this::requireExact);
             return new Phases(
@@ -126,13 +126,13 @@ final class PhaseUse {
         }
     }
 
-    private Clocks clocks() {
+    private TimestampAbstraction clocks() {
         Map<Integer, Layout> fields = new LinkedHashMap<>();
         for (int f = 0; f < system.variables().size(); f++) {
             Layout layout = system.variables().get(f).layout();
             place = system.variables().get(f)::name;
             require(
-                    Clocks.canMove(layout, scales.keySet()),
+                    TimestampAbstraction.canMove(layout, scales.keySet()),
                     "is a field that holds phases, but not as a fixed number of ints or longs");
             if (layout.functions().stream().anyMatch(scales::containsKey)) {
                 fields.put(f, layout);
@@ -150,7 +150,8 @@ final class PhaseUse {
         if (!isPlain) {
             system.rounds().forEach(this::requireFinite);
         }
-        return new Clocks(fields, scales, isPlain ? 0 : early, recent, isPlain ? 1 : ahead, period, isPlain);
+        return new TimestampAbstraction(
+                fields, scales, isPlain ? 0 : early, recent, isPlain ? 1 : ahead, period, isPlain);
     }
 
     /** A search of all rounds would only end with its budget. */
@@ -229,15 +230,15 @@ final class PhaseUse {
         }
         scales.put(update.function(), scale);
         Term old = Terms.apply(update.function(), List.copyOf(update.arguments()));
-        List<Magnitude> values =
+        List<PhaseLinearForm> values =
                 new ArrayList<>(update.value().equals(old) ? List.of() : magnitudes.of(update.value()));
         // a counter is as recent before the round as after it
         magnitudes.of(old).stream().filter(each -> each.phase() != 0).forEach(values::add);
-        for (Magnitude value : values) {
+        for (PhaseLinearForm value : values) {
             if (value.isPlain()) {
                 storesSentinel |= value.least() < 0 || value.greatest() > 0;
                 tellEarly(value, scale, "stores other numbers in a field that holds phases");
-            } else if (!value.equals(Magnitude.timestamp(scale))) {
+            } else if (!value.equals(PhaseLinearForm.timestamp(scale))) {
                 String what = "stores a number that is computed from a phase or a timestamp";
                 require(value.phase() == scale && !value.hasTimestamp(), what);
                 recent = raised(recent, 1 - Math.floor(value.least() / scale), what);
@@ -285,7 +286,7 @@ final class PhaseUse {
     /** The number matters modulo this.  */
     private void repeat(Term number, long modulus) {
 
-        for (Magnitude each : magnitudes.of(number)) {
+        for (PhaseLinearForm each : magnitudes.of(number)) {
             require(!each.hasTimestamp(), "divides a timestamp");
             long own = Math.abs(modulus) / gcd(modulus, each.phase());
             period =
@@ -298,7 +299,7 @@ final class PhaseUse {
         return BigInteger.valueOf(one).gcd(BigInteger.valueOf(other)).longValue();
     }
 
-    private void coordinator(Magnitude number) {
+    private void coordinator(PhaseLinearForm number) {
         boolean isPhase =
                 number.phase() == 1 && !number.hasTimestamp() && number.least() >= 0 && number.greatest() <= 1;
         coordinators = coordinators.and(number.isPlain() ? Phases.Numbering.CONSTANT : Phases.Numbering.BY_PHASE);
@@ -309,8 +310,8 @@ final class PhaseUse {
 
     /** Makes {@code left + slack <= right} observable. */
     private void compare(Term left, Term right, long slack) {
-        for (Magnitude difference : magnitudes.of(left, right)) {
-            Magnitude form = difference.plus(slack);
+        for (PhaseLinearForm difference : magnitudes.of(left, right)) {
+            PhaseLinearForm form = difference.plus(slack);
             boolean falls = form.added() == 0 && (form.subtracted() != 0 || form.phase() < 0);
             // x <= 0 is the negation of 1 - x <= 0
             if (!form.isPlain()) {
@@ -319,7 +320,7 @@ final class PhaseUse {
         }
     }
 
-    private void tellSign(Magnitude form) {
+    private void tellSign(PhaseLinearForm form) {
         // as in a test for overflow, the offset may outweigh all that a run can reach
         long phases = Limits.ROUNDS / system.rounds().size() + (form.hasTimestamp() ? 2L * MOST_PHASES : 0);
         double reach = (double) phases
@@ -347,7 +348,7 @@ final class PhaseUse {
     }
 
     /** Keeps the phases up to the offset apart, unless no run gets that far. */
-    private void tellEarly(Magnitude threshold, long scale, String otherwise) {
+    private void tellEarly(PhaseLinearForm threshold, long scale, String otherwise) {
         if (threshold.least() / scale < Limits.ROUNDS / (double) system.rounds().size() + MOST_PHASES + 1) {
             early = raised(early, Math.floor(threshold.greatest() / scale), otherwise);
         }
@@ -359,7 +360,7 @@ final class PhaseUse {
     }
 
     private boolean isPlain(Term term) {
-        return term.sort() != Sort.INT || magnitudes.of(term).stream().allMatch(Magnitude::isPlain);
+        return term.sort() != Sort.INT || magnitudes.of(term).stream().allMatch(PhaseLinearForm::isPlain);
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -2,7 +2,7 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Assignments;
+import dev.earshot.verifier.bytecode.AssignmentLocator;
 import dev.earshot.verifier.transition.DeepStack;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +17,12 @@ import java.util.Set;
  * @param coordinators by which numbers coordinators are asked for
  * @param obstacle the place that uses them for anything, and what it does; or empty
  */
-public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String obstacle) {
+public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinators, String obstacle) {
     /** How numbers of phases are used. */
     public enum Kind {
         /** Only to ask for the coordinator of the phase, or of the next one. */
         NOTHING,
-        /** As {@link Clocks}. */
+        /** As {@link TimestampAbstraction}. */
         CLOCKS,
         /** For something else, or for an unknown purpose. */
         ANYTHING
@@ -48,7 +48,11 @@ public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String ob
     public static final Phases NOT_SEEN = blocked("");
 
     static Phases blocked(String obstacle) {
-        return new Phases(Kind.ANYTHING, new Clocks(Map.of(), Map.of(), 0, 0, 0, 1, false), Numbering.ANY, obstacle);
+        return new Phases(
+                Kind.ANYTHING,
+                new TimestampAbstraction(Map.of(), Map.of(), 0, 0, 0, 1, false),
+                Numbering.ANY,
+                obstacle);
     }
 
     /**
@@ -83,7 +87,7 @@ public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String ob
             // an altered phase number is not a clock value
             return blocked("the code reads the phase, and messages may be altered");
         }
-        Readings.Read read = Readings.of(protocol, checkpoint);
+        TranslationCache.CachedTranslation read = TranslationCache.of(protocol, checkpoint);
         if (read.system().isEmpty()) {
             return blocked("the use of phases is unknown in code that verify cannot read (" + read.refusal() + ")");
         }
@@ -92,10 +96,10 @@ public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String ob
         Phases phases = DeepStack.call(() -> new PhaseUse(
                         read.system().get(),
                         n,
-                        new Magnitudes(read.system().get(), n, protocol.parameters(), fromAnyState),
+                        new PhaseGrowthAnalysis(read.system().get(), n, protocol.parameters(), fromAnyState),
                         claims,
                         ofOutput,
-                        (round, field) -> Assignments.in(protocol.rounds().get(round.index()), field)
+                        (round, field) -> AssignmentLocator.in(protocol.rounds().get(round.index()), field)
                                 .orElse(round.where()))
                 .phases());
         if (phases.kind() == Kind.ANYTHING) {
@@ -107,7 +111,8 @@ public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String ob
                         .byHashCodes()
                 : Optional.empty();
         if (traversal.isEmpty()) {
-            traversal = PartialClaims.iteration(protocol, read, List.of()).flatMap(Iteration::byHashCodes);
+            traversal = ShortCircuitingClaims.iteration(protocol, read, List.of())
+                    .flatMap(IterationOrderAnalysis::byHashCodes);
         }
         if (traversal.isPresent()) {
             return blocked(traversal.get() + " may go through a hash table whose order decides whether code throws");

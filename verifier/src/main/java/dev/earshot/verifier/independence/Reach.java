@@ -49,7 +49,7 @@ final class Reach {
     private final Set<Open> seen = new HashSet<>();
     private final Set<String> called = new HashSet<>();
     private final Set<String> fieldsRead = new HashSet<>();
-    private final Iteration iteration = new Iteration();
+    private final IterationOrderAnalysis iteration = new IterationOrderAnalysis();
     private String doubt;
     /** Whether some class of the author states an equality or an order of its own. */
     private boolean ownOrder;
@@ -77,7 +77,7 @@ final class Reach {
         return doubt == null ? iteration.doubt().orElse(null) : doubt;
     }
 
-    Iteration iteration() {
+    IterationOrderAnalysis iteration() {
         return iteration;
     }
 

@@ -8,8 +8,8 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.inference.search.Search;
-import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -50,7 +50,7 @@ public final class Inference {
     }
 
     /** Who asks for inference waits longer than a verification does. */
-    private static final long EFFORT = 4 * Search.EFFORT;
+    private static final long EFFORT = 4 * InvariantSearch.EFFORT;
 
     private final Progress progress;
     private final Reader reader;
@@ -95,21 +95,21 @@ public final class Inference {
         RoundSystem system = reader.read(protocol)
                 .system()
                 .map(TransitionSystem::model)
-                .map(read -> RoutineInvariants.added(reader, protocol, read, prover))
+                .map(read -> AuxiliaryInvariants.added(reader, protocol, read, prover))
                 .orElse(null);
         if (system == null) {
             return new Result(List.of(), 0, 0, 0, verifier.verify(protocol), false);
         }
         Session session = new Session(system, prover);
-        Search.Found found =
-                Search.run(protocol, Instances.of(protocol)::among, session, prover, ignored, EFFORT, progress::at);
+        InvariantSearch.InferenceResult found = InvariantSearch.run(
+                protocol, Instances.of(protocol)::among, session, prover, ignored, EFFORT, progress::at);
         return new Result(
                 found.statements(),
                 found.candidates(),
                 found.states(),
                 found.counterexamples(),
                 verified(protocol, kept, found.statements()),
-                found.ending() == Search.Ending.EXHAUSTED);
+                found.ending() == InvariantSearch.StopReason.EXHAUSTED);
     }
 
     private Report verified(Protocol<?> protocol, Predicate<String> kept, List<String> statements) {

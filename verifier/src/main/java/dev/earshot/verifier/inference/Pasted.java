@@ -7,7 +7,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.Access;
 import dev.earshot.verifier.bytecode.classes.ClassCopies;
-import dev.earshot.verifier.inference.search.StateParts;
+import dev.earshot.verifier.inference.search.StateAccessPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class Pasted implements AutoCloseable {
                     .map(Type::getTypeName)
                     .collect(Collectors.joining(" & ", variable.getName() + " extends ", "")));
         }
-        String process = "<" + StateParts.name(type, type) + used + ">";
+        String process = "<" + StateAccessPaths.name(type, type) + used + ">";
         // the head shares the first line, so that reports count the lines of what is printed
         return (type.getPackageName().isEmpty() ? "" : "package " + type.getPackageName() + "; ")
                 + "public final class " + NAME + declared + " implements " + Specification.class.getName() + process

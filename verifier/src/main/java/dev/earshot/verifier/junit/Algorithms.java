@@ -1,8 +1,8 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.CompiledProtocols;
-import dev.earshot.specs.loading.CompiledProtocols.Found;
+import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.loading.ProtocolScanner.Found;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -43,8 +43,8 @@ public final class Algorithms {
      */
     public static Algorithms beside(Class<?> type) {
         List<Path> places = ClassOrigin.location(type).stream().toList();
-        List<Found> found = CompiledProtocols.in(places, type.getClassLoader(), name -> true).stream()
-                .filter(it -> it.kind() != CompiledProtocols.Kind.ABSTRACT)
+        List<Found> found = ProtocolScanner.in(places, type.getClassLoader(), name -> true).stream()
+                .filter(it -> it.kind() != ProtocolScanner.Kind.ABSTRACT)
                 .toList();
         if (found.isEmpty()) {
             throw new IllegalArgumentException("there is no algorithm in the folder or jar of " + type.getName()

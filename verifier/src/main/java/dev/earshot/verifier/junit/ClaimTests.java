@@ -4,10 +4,10 @@ import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.report.Causes;
-import dev.earshot.verifier.report.Causes.Consequence;
 import dev.earshot.verifier.report.Replays;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.report.RootCauses;
+import dev.earshot.verifier.report.RootCauses.Consequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.opentest4j.TestAbortedException;
 final class ClaimTests {
     private final Report report;
     private final Replays replays;
-    private final Causes causes;
+    private final RootCauses causes;
     private final Map<String, Expectation> expected;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
 
@@ -37,7 +37,7 @@ final class ClaimTests {
     ClaimTests(Report report, Replays replays, Map<String, Expectation> expected) {
         this.report = report;
         this.replays = replays;
-        this.causes = Causes.of(report);
+        this.causes = RootCauses.of(report);
         this.expected = expected;
     }
 
@@ -63,10 +63,10 @@ final class ClaimTests {
             String name = report.protocol() + "." + claim.name();
             Expectation failure = expected.get(claim.name());
             if (failure != null) {
-                others.add(test(name + ": " + failure, Causes.where(claim), () -> check.accept(failure)));
+                others.add(test(name + ": " + failure, RootCauses.where(claim), () -> check.accept(failure)));
                 continue;
             }
-            (leading.contains(claim) ? first : others).add(test(name, Causes.where(claim), () -> check(claim)));
+            (leading.contains(claim) ? first : others).add(test(name, RootCauses.where(claim), () -> check(claim)));
             for (ObligationReport obligation : claim.obligations()) {
                 others.add(test(name + ": " + obligation.name(), obligation.where(), () -> check(claim, obligation)));
             }

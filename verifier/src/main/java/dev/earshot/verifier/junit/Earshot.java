@@ -1,10 +1,10 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.LooseSpecifications;
+import dev.earshot.specs.loading.UnreferencedSpecFinder;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parameters.SmallestParameters;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -50,7 +50,7 @@ public final class Earshot {
     }
 
     private static Report warned(Report report) {
-        Liveness.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
+        LivenessRequirements.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
         return report;
     }
 
@@ -77,14 +77,14 @@ public final class Earshot {
     public static Verification verify(ProtocolVerifier verifier, Class<?> type) {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
-        LooseSpecifications.refuse(type, protocol.spec());
+        UnreferencedSpecFinder.refuse(type, protocol.spec());
         return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
-        LooseSpecifications.refuse(protocol.type(), protocol.spec());
+        UnreferencedSpecFinder.refuse(protocol.type(), protocol.spec());
         return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
     }
 

@@ -4,7 +4,7 @@ import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
 import dev.earshot.verifier.report.Replays;
 import java.io.File;
@@ -66,13 +66,13 @@ final class TraceFiles implements Replays {
 
     /** A command of Earshot with the class path of the algorithm. */
     static String commandLine(String command, String subject, Class<?> type) {
-        List<String> words = new ArrayList<>(List.of(Launcher.ofBuild(Path.of("")), command, subject));
+        List<String> words = new ArrayList<>(List.of(LauncherScript.ofBuild(Path.of("")), command, subject));
         List<String> places =
                 CodeIdentity.places(type).stream().map(Path::toString).toList();
         if (!places.isEmpty()) {
             words.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         }
-        return Launcher.portable(ShellWords.line(words), Path.of(""));
+        return LauncherScript.portable(ShellWords.line(words), Path.of(""));
     }
 
     private static String expression(Path file) {

@@ -1,13 +1,13 @@
 package dev.earshot.verifier.junit;
 
-import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.Refusal;
-import dev.earshot.verifier.report.Causes;
 import dev.earshot.verifier.report.Replays;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.report.RootCauses;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ public final class Verification {
     public Verification assertProved() {
         assertReadable();
         assertClaimed();
-        Causes causes = Causes.of(report);
+        RootCauses causes = RootCauses.of(report);
         if (!causes.causes().isEmpty()) {
             int open = causes.causes().size() + causes.consequences().size();
             throw failure(
@@ -111,7 +111,7 @@ public final class Verification {
     }
 
     private boolean isMetWithoutInference(Expectation expectation) {
-        return Accounting.inferred(report).stream()
+        return ClaimAccounting.inferred(report).stream()
                 .flatMap(inferred -> inferred.without().get().claims().stream())
                 .anyMatch(claim -> claim.name().equals(expectation.claim()) && expectation.isMetBy(claim.verdict()));
     }
@@ -122,7 +122,7 @@ public final class Verification {
                     + report.refusals().stream().map(Refusal::text).collect(Collectors.joining("\n"))
                     + (report.claims().isEmpty()
                             ? ""
-                            : "\n\n" + Causes.of(report).text(replays)));
+                            : "\n\n" + RootCauses.of(report).text(replays)));
         }
         if (report.claims().isEmpty()) {
             assertClaimed();
@@ -130,8 +130,8 @@ public final class Verification {
     }
 
     private void assertClaimed() {
-        if (Accounting.claimsNothing(report)) {
-            throw new AssertionError(Accounting.nothingClaimed(report));
+        if (ClaimAccounting.claimsNothing(report)) {
+            throw new AssertionError(ClaimAccounting.nothingClaimed(report));
         }
     }
 
@@ -148,20 +148,20 @@ public final class Verification {
         Stream<StackTraceElement> caller = Stream.of(failure.getStackTrace())
                 .filter(frame -> !frame.getClassName().equals(Verification.class.getName()))
                 .limit(1);
-        failure.setStackTrace(Stream.concat(Stream.of(SourceLine.frame(Causes.where(claim))), caller)
+        failure.setStackTrace(Stream.concat(Stream.of(SourceLine.frame(RootCauses.where(claim))), caller)
                 .toArray(StackTraceElement[]::new));
         return failure;
     }
 
     private String title(ClaimReport claim) {
-        return report.protocol() + "." + claim.name() + " (" + Causes.where(claim) + ")";
+        return report.protocol() + "." + claim.name() + " (" + RootCauses.where(claim) + ")";
     }
 
     /** Why the claim does not hold: of a consequence, that is its cause. */
     private String explain(ClaimReport claim) {
-        Causes causes = Causes.of(report);
+        RootCauses causes = RootCauses.of(report);
         return causes.explanation(
-                causes.consequence(claim).map(Causes.Consequence::cause).orElse(claim), replays);
+                causes.consequence(claim).map(RootCauses.Consequence::cause).orElse(claim), replays);
     }
 
     private ClaimReport named(String name) {
@@ -187,9 +187,9 @@ public final class Verification {
      */
     public Stream<DynamicTest> tests(Expectation... expectations) {
         // an expectation may be about definedness alone
-        boolean lacksClaims = expectations.length == 0 && Accounting.claimsNothing(report);
+        boolean lacksClaims = expectations.length == 0 && ClaimAccounting.claimsNothing(report);
         boolean failsWithoutCause =
-                report.exitCode() != 0 && Causes.of(report).causes().isEmpty();
+                report.exitCode() != 0 && RootCauses.of(report).causes().isEmpty();
         if (!report.refusals().isEmpty() || report.claims().isEmpty() || lacksClaims || failsWithoutCause) {
             Place place = report.refusals().stream()
                     .map(Refusal::where)

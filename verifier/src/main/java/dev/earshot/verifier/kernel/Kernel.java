@@ -12,7 +12,7 @@ import static dev.earshot.verifier.formula.Terms.lt;
 import static dev.earshot.verifier.formula.Terms.n;
 import static dev.earshot.verifier.formula.Terms.not;
 import static dev.earshot.verifier.formula.Terms.or;
-import static dev.earshot.verifier.kernel.RuleException.require;
+import static dev.earshot.verifier.kernel.SideConditionException.require;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariant: in any structure that satisfies the premises, the defined symbols can be interpreted so that all facts
  * hold, whatever the symbols that are still {@linkplain #isFresh fresh} mean. So if the facts contradict each other,
- * the premises do. A rule throws a {@link RuleException} if a side condition fails; {@link Terms} checks the sorts.
+ * the premises do. A rule throws a {@link SideConditionException} if a side condition fails; {@link Terms} checks the sorts.
  *
  * <p>The <em>head</em> of a definition applies a fresh function to distinct variables, among them all that are free in
  * what defines it.
@@ -56,7 +56,7 @@ public final class Kernel {
     private final Set<Term> premises;
     private final Set<Function> taken =
             new HashSet<>(List.of(Function.N, Function.NUMBER, Function.POSITION, Function.IN_TURN, IN));
-    private final Atoms atoms = new Atoms();
+    private final BinderAbstraction atoms = new BinderAbstraction();
 
     /** A kernel for one proof from these closed formulas. */
     public Kernel(Collection<Term> premises) {
@@ -74,55 +74,55 @@ public final class Kernel {
     }
 
     /** The ground steps on which it depends that the fact is a derivation of the formula by this kernel. */
-    public List<Term> certify(Fact fact, Term formula) {
+    public List<Term> certify(DerivedFact fact, Term formula) {
         require(own(fact).formula().equals(formula), "another formula was derived");
         return fact.steps();
     }
 
     /** One of the premises. */
-    public Fact premise(Term formula) {
+    public DerivedFact premise(Term formula) {
         require(premises.contains(formula), "a formula is assumed that is no premise");
         return fact(formula);
     }
 
     /** Ring and Pairs. */
-    public Fact lemma(Lemma lemma) {
+    public DerivedFact lemma(TrustedLemma lemma) {
         return fact(lemma.formula());
     }
 
     /** Instance: the fact for these values of its variables. */
-    public Fact substitute(Fact fact, Map<Var, Term> values) {
-        return new Fact(this, Rewriting.substitute(own(fact).formula(), values), fact.steps());
+    public DerivedFact substitute(DerivedFact fact, Map<Var, Term> values) {
+        return new DerivedFact(this, Rewriting.substitute(own(fact).formula(), values), fact.steps());
     }
 
     /** Instance: a universal formula implies its body at these values, and an existential one follows from it. */
-    public Fact instance(Bind quantified, List<? extends Term> values) {
+    public DerivedFact instance(Bind quantified, List<? extends Term> values) {
         require(!quantified.is(Binder.COUNT), "a count has no instances");
         Term body = Rewriting.instantiate(quantified, values);
         return fact(quantified.is(Binder.FOR_ALL) ? implies(quantified, body) : implies(body, quantified));
     }
 
     /** Define: the head equals the body. */
-    public Fact define(Term head, Term body) {
+    public DerivedFact define(Term head, Term body) {
         introduce(head, List.of(body), List.of());
         return fact(eq(head, body));
     }
 
     /** Define: the head is the set of the elements that satisfy the condition. */
-    public Fact set(Term head, Var element, Term condition) {
+    public DerivedFact set(Term head, Var element, Term condition) {
         introduce(head, List.of(condition), List.of(element));
         return fact(eq(apply(IN, element, head), condition));
     }
 
     /** Define: if the existential formula holds, the heads are witnesses. */
-    public Fact choose(Bind existential, List<Term> heads) {
+    public DerivedFact choose(Bind existential, List<Term> heads) {
         require(existential.is(Binder.EXISTS), "only an existential formula has witnesses");
         heads.forEach(head -> introduce(head, List.of(existential), List.of()));
         return fact(implies(existential, Rewriting.instantiate(existential, heads)));
     }
 
     /** Extreme: among the processes p with the condition, if any, the head has the least value, or the greatest. */
-    public Fact extreme(Term head, Var p, Term condition, Term value, boolean isLeast) {
+    public DerivedFact extreme(Term head, Var p, Term condition, Term value, boolean isLeast) {
         require(p.sort().equals(Sort.PID), "only processes are finitely many");
         introduce(head, List.of(condition, value), List.of(p));
         Term best = Rewriting.substitute(value, p, head);
@@ -136,7 +136,7 @@ public final class Kernel {
      * @param sum one for which {@link #isSum} holds
      * @param points processes, for each of which the weight is added to the sum, and to its share
      */
-    public Fact count(Term head, Term sum, long weight, List<Term> points) {
+    public DerivedFact count(Term head, Term sum, long weight, List<Term> points) {
         require(head.sort().equals(Sort.PID) && isSum(sum), "no sum over processes");
         introduce(head, Stream.concat(Stream.of(sum), points.stream()).toList(), List.of());
         Term total = sum;
@@ -175,21 +175,21 @@ public final class Kernel {
     }
 
     /** Ground: the goal, with the step that it follows from the facts in QF_UFLIA, where binders are opaque. */
-    public Fact ground(Term goal, Collection<Fact> facts) {
+    public DerivedFact ground(Term goal, Collection<DerivedFact> facts) {
         Set<Term> steps = new LinkedHashSet<>();
         List<Term> counterexample = new ArrayList<>(List.of(not(atoms.withoutBinders(goal))));
-        for (Fact fact : facts) {
+        for (DerivedFact fact : facts) {
             steps.addAll(own(fact).steps());
             counterexample.add(atoms.withoutBinders(fact.formula()));
         }
         steps.add(and(counterexample));
         steps.remove(Literal.FALSE);
-        return new Fact(this, goal, steps);
+        return new DerivedFact(this, goal, steps);
     }
 
     private void introduce(Term head, List<Term> bodies, List<Var> bound) {
         if (!(head instanceof Apply apply && apply.symbol() instanceof Function function)) {
-            throw new RuleException("only a function can be defined");
+            throw new SideConditionException("only a function can be defined");
         }
         String name = function.name();
         require(
@@ -206,12 +206,12 @@ public final class Kernel {
         require(taken.add(function), name + " already has a meaning");
     }
 
-    private Fact own(Fact fact) {
+    private DerivedFact own(DerivedFact fact) {
         require(fact.kernel.equals(this), "a fact is of another proof");
         return fact;
     }
 
-    private Fact fact(Term formula) {
-        return new Fact(this, formula, List.of());
+    private DerivedFact fact(Term formula) {
+        return new DerivedFact(this, formula, List.of());
     }
 }

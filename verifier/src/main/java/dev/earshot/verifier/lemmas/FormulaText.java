@@ -11,7 +11,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.inference.search.Restored;
+import dev.earshot.verifier.inference.search.RestoredLemmas;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -71,7 +71,7 @@ final class FormulaText {
     /** The token for a name: quoted unless it is plain, and no keyword. */
     static String token(Object name) {
         String text = name.toString();
-        return PLAIN.matcher(text).matches() ? text : Tokens.quoted(text);
+        return PLAIN.matcher(text).matches() ? text : LemmaTokenizer.quoted(text);
     }
 
     /** The text of a formula; throws {@link IllegalArgumentException} if the format cannot hold it. */
@@ -100,7 +100,7 @@ final class FormulaText {
         }
         Apply apply = (Apply) term;
         if (apply.symbol() instanceof Shape shape) {
-            Tokens.require(shape.kind() == Shape.Kind.CONSTANT, "records and options have no text");
+            LemmaTokenizer.require(shape.kind() == Shape.Kind.CONSTANT, "records and options have no text");
             String constant = ((Sort.Enumeration) shape.sort()).constants().get(shape.index());
             return "(enum " + token(shape.sort()) + " " + token(constant) + ")";
         }
@@ -109,21 +109,21 @@ final class FormulaText {
         }
         text.add(apply.symbol() instanceof Function it ? token(it.name()) : OPERATORS.get((Operator) apply.symbol()));
         for (Term argument : apply.arguments()) {
-            Tokens.require(text.add(write(argument, scope)).length() <= MAX_CHARS, "the formula is too long");
+            LemmaTokenizer.require(text.add(write(argument, scope)).length() <= MAX_CHARS, "the formula is too long");
         }
         return text.toString();
     }
 
     /** The next formula; throws {@link IllegalArgumentException} with the reason if there is none. */
-    Term read(Tokens in) {
+    Term read(LemmaTokenizer in) {
         Term formula = term(in, Map.of(), 0);
-        Tokens.require(
+        LemmaTokenizer.require(
                 formula.sort().equals(Sort.BOOL), "expected a formula, and found a term of sort " + formula.sort());
         return formula;
     }
 
-    private Term term(Tokens in, Map<String, Var> scope, int depth) {
-        Tokens.require(depth <= MAX_DEPTH, "the formula is nested over " + MAX_DEPTH + " levels deep");
+    private Term term(LemmaTokenizer in, Map<String, Var> scope, int depth) {
+        LemmaTokenizer.require(depth <= MAX_DEPTH, "the formula is nested over " + MAX_DEPTH + " levels deep");
         if (!in.skip("(")) {
             return atom(in.next(), scope);
         }
@@ -149,7 +149,7 @@ final class FormulaText {
         return Terms.apply(function(in), in.untilClosed(argument));
     }
 
-    private Function function(Tokens in) {
+    private Function function(LemmaTokenizer in) {
         return in.oneOf("symbol", functions, it -> token(it.name()));
     }
 
@@ -160,7 +160,7 @@ final class FormulaText {
         if (token.matches("-?[0-9]+")) {
             return Terms.integer(new BigInteger(token).longValueExact());
         }
-        return scope.containsKey(token) ? scope.get(token) : Terms.apply(function(new Tokens(token)));
+        return scope.containsKey(token) ? scope.get(token) : Terms.apply(function(new LemmaTokenizer(token)));
     }
 
     private static Term operation(Operator operator, List<Term> operands) {
@@ -170,22 +170,22 @@ final class FormulaText {
             case ITE -> 3;
             case AND, OR, ADD -> operands.size();
         };
-        Tokens.require(operands.size() == arity, OPERATORS.get(operator) + " takes " + arity + " operands");
+        LemmaTokenizer.require(operands.size() == arity, OPERATORS.get(operator) + " takes " + arity + " operands");
         return Terms.rebuild(operator, operands);
     }
 
-    private Term bound(Binder binder, Tokens in, Map<String, Var> scope, int depth) {
+    private Term bound(Binder binder, LemmaTokenizer in, Map<String, Var> scope, int depth) {
         in.expect("(");
         List<Var> variables = in.untilClosed(() -> {
             String name = in.next();
-            Tokens.require(
+            LemmaTokenizer.require(
                     name.startsWith("?") && !scope.containsKey(name), "expected a new variable, and found " + name);
-            Var variable = Restored.variable(name.substring(1), in.oneOf("sort", sorts, FormulaText::token));
+            Var variable = RestoredLemmas.variable(name.substring(1), in.oneOf("sort", sorts, FormulaText::token));
             scope.put(name, variable);
             return variable;
         });
-        Tokens.require(scope.size() <= MAX_VARIABLES, "over " + MAX_VARIABLES + " variables are in scope");
-        Tokens.require(binder != Binder.COUNT || variables.size() == 1, "count takes one variable");
+        LemmaTokenizer.require(scope.size() <= MAX_VARIABLES, "over " + MAX_VARIABLES + " variables are in scope");
+        LemmaTokenizer.require(binder != Binder.COUNT || variables.size() == 1, "count takes one variable");
         Term body = term(in, scope, depth + 1);
         in.expect(")");
         return Terms.rebind(binder, variables, body);

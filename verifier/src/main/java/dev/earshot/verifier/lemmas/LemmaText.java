@@ -5,10 +5,10 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.fingerprint.Fingerprint;
-import dev.earshot.verifier.inference.search.Restored;
+import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.store.StoredTerm;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
@@ -36,7 +36,7 @@ public final class LemmaText {
     public LemmaText(Protocol<?> protocol, RoundSystem system) {
         this.system = system;
         this.rounds = RoundNames.of(protocol.rounds());
-        this.properties = Restored.properties(system);
+        this.properties = RestoredLemmas.properties(system);
     }
 
     /** The functions that mean the same in every state, so that an invariant may speak of them. */
@@ -55,7 +55,7 @@ public final class LemmaText {
     }
 
     /** The text of a file. A formula that the format cannot hold is left out, and will be inferred again. */
-    public String write(List<GuidedClaim> invariants, List<Restored.Step> steps) {
+    public String write(List<GuidedClaim> invariants, List<RestoredLemmas.Step> steps) {
         StringBuilder text = new StringBuilder(HEADER + "\n; Inferred for " + system.name()
                 + ". Earshot tries these lemmas first, and proves them again.\n");
         for (GuidedClaim invariant : invariants) {
@@ -72,8 +72,8 @@ public final class LemmaText {
                             + formula + "\n"));
         }
         steps.forEach(step -> formula(step.formula())
-                .ifPresent(it -> text.append(
-                        "\nstep " + Tokens.quoted(step.termination()) + " " + (step.link() + 1) + " " + it + "\n")));
+                .ifPresent(it -> text.append("\nstep " + LemmaTokenizer.quoted(step.termination()) + " "
+                        + (step.link() + 1) + " " + it + "\n")));
         return text.toString();
     }
 
@@ -86,7 +86,7 @@ public final class LemmaText {
                         .map(own -> StoredTerm.of(own.formula()).term())
                         .anyMatch(own -> Arrays.equals(hash.of(own), hash.of(at.formula()))))
                 .findFirst()
-                .map(it -> "property " + Tokens.quoted(it.name()));
+                .map(it -> "property " + LemmaTokenizer.quoted(it.name()));
     }
 
     private static Optional<String> formula(Term term) {
@@ -98,13 +98,13 @@ public final class LemmaText {
     }
 
     /** Hands over the lemmas of a text, and returns why lines were skipped. */
-    public List<String> read(String text, Restored into) {
+    public List<String> read(String text, RestoredLemmas into) {
         FormulaText formulas = new FormulaText(vocabulary(system));
         List<String> lines = text.lines().toList();
         List<String> problems = new ArrayList<>();
         int seen = 0;
         for (int i = 0; i < lines.size(); i++) {
-            Tokens in = new Tokens(lines.get(i));
+            LemmaTokenizer in = new LemmaTokenizer(lines.get(i));
             if (in.isEmpty()) {
                 continue;
             }
@@ -115,8 +115,8 @@ public final class LemmaText {
                 continue;
             }
             try {
-                Tokens.require(seen <= MAX_LEMMAS + 1, "a file has at most " + MAX_LEMMAS + " lemmas");
-                Tokens.require(
+                LemmaTokenizer.require(seen <= MAX_LEMMAS + 1, "a file has at most " + MAX_LEMMAS + " lemmas");
+                LemmaTokenizer.require(
                         lines.get(i).length() <= FormulaText.MAX_CHARS,
                         "a line has at most " + FormulaText.MAX_CHARS + " characters");
                 lemma(in, formulas, into);
@@ -127,20 +127,21 @@ public final class LemmaText {
         return problems;
     }
 
-    private void lemma(Tokens in, FormulaText formulas, Restored into) {
+    private void lemma(LemmaTokenizer in, FormulaText formulas, RestoredLemmas into) {
         if (in.skip("step")) {
-            RoundChain chain = in.oneOf("termination", system.terminations(), it -> Tokens.quoted(it.name()));
+            GoodRoundChain chain =
+                    in.oneOf("termination", system.terminations(), it -> LemmaTokenizer.quoted(it.name()));
             int link = in.oneOf("good round", indices(chain.links()), it -> Integer.toString(it + 1));
-            into.step(new Restored.Step(chain.name(), link, last(formulas.read(in), in)));
+            into.step(new RestoredLemmas.Step(chain.name(), link, last(formulas.read(in), in)));
             return;
         }
         List<Integer> places = indices(rounds);
         if (!in.skip("always")) {
-            Tokens.require(in.skip("before") && in.skip("("), "expected always, before (…) or step");
+            LemmaTokenizer.require(in.skip("before") && in.skip("("), "expected always, before (…) or step");
             places = in.untilClosed(() -> rounds.indexOf(in.oneOf("round", rounds, FormulaText::token)));
         }
         if (in.skip("property")) {
-            into.property(last(in.oneOf("property", properties, it -> Tokens.quoted(it.name())), in), places);
+            into.property(last(in.oneOf("property", properties, it -> LemmaTokenizer.quoted(it.name())), in), places);
         } else {
             into.invariant(last(formulas.read(in), in), places);
         }
@@ -150,8 +151,8 @@ public final class LemmaText {
         return IntStream.range(0, list.size()).boxed().toList();
     }
 
-    private static <T> T last(T read, Tokens in) {
-        Tokens.require(in.isEmpty(), "expected the end of the line");
+    private static <T> T last(T read, LemmaTokenizer in) {
+        LemmaTokenizer.require(in.isEmpty(), "expected the end of the line");
         return read;
     }
 }

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.liveness;
 
-import dev.earshot.verifier.Internals;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ApiTypeFactory;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Execution;
@@ -11,8 +11,8 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class LivenessCheck {
      *
      * @param doubts the rounds whose {@code enough} is not proved to allow their good round, each once
      */
-    public record Findings(Tolerance tolerance, List<Doubt> doubts) {}
+    public record Findings(CrashTolerance tolerance, List<SuspectRound> doubts) {}
 
     /**
      * A round whose {@code enough} is not proved to allow its good round.
@@ -47,7 +47,7 @@ public final class LivenessCheck {
      * @param rule the index of its rule
      * @param early a case in which it does not, if one was found
      */
-    record Doubt(int rule, Optional<EarlyCase> early) {}
+    record SuspectRound(int rule, Optional<EarlyClosingExample> early) {}
 
     /**
      * A check of the claims of this system, whose invariants are proved.
@@ -70,40 +70,41 @@ public final class LivenessCheck {
      * @param execute runs the real code on a counterexample
      */
     public Findings examine(
-            RoundChain chain, Prover prover, BiFunction<ProofObligation, Structure, Execution> execute) {
+            GoodRoundChain chain, Prover prover, BiFunction<ProofObligation, Structure, Execution> execute) {
         Premises premises = new Premises(system);
-        Demands demands = Demands.of(Demands.conditions(system, chain), premises, prover);
-        List<Doubt> doubts = new ArrayList<>();
+        LiveSetRequirements demands =
+                LiveSetRequirements.of(LiveSetRequirements.conditions(system, chain), premises, prover);
+        List<SuspectRound> doubts = new ArrayList<>();
         for (int index = 0; index < rules.size(); index++) {
             doubt(chain, index, premises, demands, prover, execute).ifPresent(doubts::add);
         }
-        return new Findings(Tolerance.of(system, chain, demands), doubts);
+        return new Findings(CrashTolerance.of(system, chain, demands), doubts);
     }
 
-    private Optional<Doubt> doubt(
-            RoundChain chain,
+    private Optional<SuspectRound> doubt(
+            GoodRoundChain chain,
             int index,
             Premises premises,
-            Demands demands,
+            LiveSetRequirements demands,
             Prover prover,
             BiFunction<ProofObligation, Structure, Execution> execute) {
         ClosingRule rule = rules.get(index);
-        Optional<Doubt> doubt = Optional.empty();
+        Optional<SuspectRound> doubt = Optional.empty();
         for (int link = 0; link < chain.links().size(); link++) {
             if (system.places().inPhases(link) != rule.round()
                     || chain.links().get(link).conditions().isEmpty()) {
                 continue;
             }
-            EarlyClosing closing = new EarlyClosing(system, premises, chain, link, rule, demands.quorums());
+            EarlyClosingCheck closing = new EarlyClosingCheck(system, premises, chain, link, rule, demands.quorums());
             if (closing.isGood(prover)) {
                 continue;
             }
-            Optional<EarlyCase> early = closing.smallCase(prover, 2, SMALL, execute);
+            Optional<EarlyClosingExample> early = closing.smallCase(prover, 2, SMALL, execute);
             if (early.isEmpty() && closing.reachesGoal(prover)) {
                 continue;
             }
             early = early.or(() -> closing.smallCase(prover, SMALL + 1, LARGEST, execute));
-            doubt = Optional.of(new Doubt(index, early));
+            doubt = Optional.of(new SuspectRound(index, early));
             if (early.isPresent()) {
                 break;
             }
@@ -112,28 +113,28 @@ public final class LivenessCheck {
     }
 
     /** The findings as reports show them, with the positions in the code of this class. */
-    public Liveness described(RoundChain chain, Findings findings, String className) {
-        List<Liveness.Warning> warnings = new ArrayList<>();
+    public LivenessRequirements described(GoodRoundChain chain, Findings findings, String className) {
+        List<LivenessRequirements.Warning> warnings = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
-        for (Doubt doubt : findings.doubts()) {
+        for (SuspectRound doubt : findings.doubts()) {
             ClosingRule rule = rules.get(doubt.rule());
             RoundRelation round = system.rounds().get(rule.round());
-            Place where = Internals.place(className, rule.where().orElse(round.where()));
+            Place where = ApiTypeFactory.place(className, rule.where().orElse(round.where()));
             String method = "enough() of round " + round.name();
             if (doubt.early().isEmpty()) {
                 unchecked.add(method + " (" + where + ") is not checked against \"" + chain.name() + "\": "
                         + "neither a proof nor a small case was found within the budget");
                 continue;
             }
-            EarlyCase early = doubt.early().get();
+            EarlyClosingExample early = doubt.early().get();
             String text = method + (rule.where().isEmpty() ? ", inherited from " + rule.owner() + "," : "")
                     + " can close it too early: " + early.text() + ". \"" + chain.name()
                     + "\" may then have to wait for the slow timed rounds (docs/progress.md);"
                     + " remove enough(), or let it hold only where further messages cannot change that";
-            warnings.add(new Liveness.Warning(chain.name(), round.name(), where, early.n(), text));
+            warnings.add(new LivenessRequirements.Warning(chain.name(), round.name(), where, early.n(), text));
         }
-        Tolerance tolerance = findings.tolerance();
-        return new Liveness(
+        CrashTolerance tolerance = findings.tolerance();
+        return new LivenessRequirements(
                 chain.name(),
                 tolerance.crashes(),
                 tolerance.conditions(),
@@ -144,10 +145,10 @@ public final class LivenessCheck {
     }
 
     /** What is reported of a chain whose check has thrown. */
-    public static Liveness failed(RoundChain chain, Throwable cause) {
+    public static LivenessRequirements failed(GoodRoundChain chain, Throwable cause) {
         String text = "the good rounds of \"" + chain.name() + "\" are not checked, since the check failed: "
                 + cause.toString().lines().findFirst().orElse("");
-        return new Liveness(
+        return new LivenessRequirements(
                 chain.name(),
                 Optional.empty(),
                 List.of(),

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.obligation;
 
-import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.transition.CodePlace;
@@ -63,7 +63,7 @@ public record Obligation(
 
     /** Copies the lists. */
     public Obligation {
-        alternatives = Attachment.copyOf(alternatives);
+        alternatives = RecordAttachment.copyOf(alternatives);
         consistent = List.copyOf(consistent);
     }
 
@@ -74,7 +74,7 @@ public record Obligation(
      */
     @Internal
     public ProofObligation model() {
-        Optional<ProofObligation> made = Attachment.of(alternatives, ProofObligation.class);
+        Optional<ProofObligation> made = RecordAttachment.of(alternatives, ProofObligation.class);
         return new ProofObligation(
                 kind,
                 claim,
@@ -83,7 +83,7 @@ public record Obligation(
                 round,
                 alternatives,
                 consistent,
-                made.map(ProofObligation::origin).orElse(Origin.STATEMENT),
+                made.map(ProofObligation::origin).orElse(OperationOrigin.STATEMENT),
                 made.map(ProofObligation::ranges).orElse(List.of()));
     }
 }

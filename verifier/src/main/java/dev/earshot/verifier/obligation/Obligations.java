@@ -15,8 +15,8 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
@@ -59,19 +59,19 @@ public final class Obligations {
 
     private final RoundSystem system;
     private final Premises premises;
-    private final Integers integers;
-    private final Operations operations;
+    private final IntegerRangePremises integers;
+    private final DefinednessObligations operations;
     private final List<ProofObligation> obligations = new ArrayList<>();
-    private final Reuse reuse;
+    private final PartProofReuse reuse;
     private final Map<ProofObligation, String> settled = new LinkedHashMap<>();
     private final Set<String> names = new HashSet<>();
 
     private Obligations(RoundSystem system) {
         this.system = system;
         this.premises = new Premises(system);
-        this.reuse = new Reuse(system);
-        this.integers = new Integers(system);
-        this.operations = new Operations(system, premises, integers, this::add);
+        this.reuse = new PartProofReuse(system);
+        this.integers = new IntegerRangePremises(system);
+        this.operations = new DefinednessObligations(system, premises, integers, this::add);
     }
 
     /** All obligations that are to be proved, in the order in which reports show them. */
@@ -125,7 +125,7 @@ public final class Obligations {
             List<Sequent> alternatives,
             List<Labelled> consistent) {
         add(integers.withRanges(new ProofObligation(
-                kind, claim, name, where, round, alternatives, consistent, Origin.STATEMENT, List.of())));
+                kind, claim, name, where, round, alternatives, consistent, OperationOrigin.STATEMENT, List.of())));
     }
 
     private void add(ProofObligation it) {
@@ -326,7 +326,7 @@ public final class Obligations {
                     lemma,
                     at.round(),
                     premises.stepping(at.round()),
-                    Witnessed.goal(lemma, at));
+                    WitnessInstantiation.goal(lemma, at));
         }
     }
 
@@ -337,14 +337,14 @@ public final class Obligations {
             given.add(premises.initialState());
             given.addAll(premises.given());
             String name = "initially: " + claim;
-            Sequent sequent =
-                    new Sequent(name, given, new Labelled(claim, system.initially(Witnessed.goal(invariant, at))));
+            Sequent sequent = new Sequent(
+                    name, given, new Labelled(claim, system.initially(WitnessInstantiation.goal(invariant, at))));
             add(Kind.INITIAL, claim, name, invariant.where(), 0, List.of(sequent), given);
         });
         for (int round = 0; round < system.rounds().size(); round++) {
             Optional<StatedClaim.At> after = invariant.at(next(round));
             if (after.isPresent()) {
-                Term goal = system.after(round, Witnessed.goal(invariant, after.get()));
+                Term goal = system.after(round, WitnessInstantiation.goal(invariant, after.get()));
                 String name = roundName(round) + " keeps: " + claim;
                 List<Labelled> given = premises.stepping(round);
                 given.addAll(reuse.atHandover(premises, round));
@@ -366,7 +366,7 @@ public final class Obligations {
                             claim,
                             round,
                             premises.at(round),
-                            Witnessed.goal(claim, at));
+                            WitnessInstantiation.goal(claim, at));
                 case STEP ->
                     addGuided(
                             Kind.STEP,
@@ -375,17 +375,17 @@ public final class Obligations {
                             claim,
                             round,
                             premises.across(round),
-                            Witnessed.goal(claim, at));
+                            WitnessInstantiation.goal(claim, at));
                 case CONSTRAINT, ASSUMPTION, INVARIANT, INVARIANT_SINCE_START, REACHABLE, CONDITION, REACHED -> {}
             }
         }
     }
 
-    private void termination(RoundChain chain) {
+    private void termination(GoodRoundChain chain) {
         Optional<GuidedClaim> reached = chain.start();
         for (int i = 0; i < chain.links().size(); i++) {
             int round = system.places().inPhases(i);
-            RoundChain.Link link = chain.links().get(i);
+            GoodRoundChain.Link link = chain.links().get(i);
             List<Labelled> from = new ArrayList<>();
             reached.flatMap(claim -> claim.at(round).map(at -> new Labelled(claim.name(), at.formula())))
                     .ifPresent(from::add);
@@ -405,14 +405,15 @@ public final class Obligations {
                     round,
                     Terms.implies(
                             reuse.reached(chain, i),
-                            Witnessed.goal(then, then.at(next(round)).orElseThrow())));
+                            WitnessInstantiation.goal(then, then.at(next(round)).orElseThrow())));
             addGuided(Kind.LINK, chain.name(), step + then.name(), then, round, given, goal);
             reuse.ofLink(chain, i).ifPresent(this::settleLast);
             reached = Optional.of(link.reached());
         }
     }
 
-    private void condition(RoundChain chain, RoundChain.Link link, int round, String step, List<Labelled> from) {
+    private void condition(
+            GoodRoundChain chain, GoodRoundChain.Link link, int round, String step, List<Labelled> from) {
         if (link.conditions().isEmpty()) {
             return;
         }

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.obligation;
 
-import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation.Kind;
@@ -28,7 +28,7 @@ public record ProofObligation(
         int round,
         List<Sequent> alternatives,
         List<Labelled> consistent,
-        Origin origin,
+        OperationOrigin origin,
         List<Labelled> ranges) {
 
     /** Whether every claim about all runs depends on it. */
@@ -60,6 +60,6 @@ public record ProofObligation(
 
     /** The obligation as a released record. */
     public Obligation view() {
-        return new Obligation(kind, claim, name, where, round, Attachment.attach(alternatives, this), consistent);
+        return new Obligation(kind, claim, name, where, round, RecordAttachment.attach(alternatives, this), consistent);
     }
 }

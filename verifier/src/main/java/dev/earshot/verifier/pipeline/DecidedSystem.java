@@ -1,7 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.ProofContext;
@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
  * @param <P> the processes
  */
 record DecidedSystem<P extends RoundProcess<?, ?>>(
-        ProofContext<P> context, Decisions decisions, Optional<Search.Open> openGoal, List<String> notes) {
+        ProofContext<P> context,
+        Decisions decisions,
+        Optional<InvariantSearch.FirstOpenGoal> openGoal,
+        List<String> notes) {
     /** A system of which inference has nothing to tell. */
     DecidedSystem(ProofContext<P> context, Decisions decisions) {
         this(context, decisions, Optional.empty(), List.of());

@@ -5,7 +5,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -149,7 +149,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
         return claims.stream().collect(Collectors.toMap(claim -> claim, claim -> found));
     }
 
-    private Results.Entry<Unbroken> unbroken(String claim) {
+    private TaskResultCache.Entry<Unbroken> unbroken(String claim) {
         return context.results.of(Unbroken.class, () -> context.ofRuns(context.read, claim));
     }
 }

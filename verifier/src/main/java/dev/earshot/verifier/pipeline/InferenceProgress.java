@@ -1,8 +1,8 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.specs.account.Account;
-import dev.earshot.verifier.inference.search.Search;
-import dev.earshot.verifier.inference.search.SearchListener;
+import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.inference.search.InvariantSearchListener;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.InferredLemmas;
@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Tells the goal of a search, and each claim whose last open obligation it closes. */
-final class InferenceProgress implements SearchListener {
+final class InferenceProgress implements InvariantSearchListener {
     private final ProofContext<?> stated;
     private final long effort;
-    private final List<Search.Invariant> known;
+    private final List<InvariantSearch.Invariant> known;
     private final List<ProofObligation> open;
     private final Set<String> untold = new LinkedHashSet<>();
 
@@ -26,12 +26,12 @@ final class InferenceProgress implements SearchListener {
      * @param known the invariants that the search starts from
      * @param decided the obligations with these
      */
-    InferenceProgress(ProofContext<?> stated, long effort, List<Search.Invariant> known, Decisions decided) {
+    InferenceProgress(ProofContext<?> stated, long effort, List<InvariantSearch.Invariant> known, Decisions decided) {
         this.stated = stated;
         this.effort = effort;
         this.known = known;
         this.open = new ArrayList<>(decided.failed(stated.options).keySet());
-        Account authored = Account.of(stated.protocol.spec());
+        ClaimStatusTable authored = ClaimStatusTable.of(stated.protocol.spec());
         decided.byObligation().keySet().stream()
                 .map(ProofObligation::claim)
                 .filter(authored::has)
@@ -39,7 +39,7 @@ final class InferenceProgress implements SearchListener {
     }
 
     /** The known lemmas, and these. */
-    InferredLemmas with(List<Search.Invariant> invariants, List<Search.Step> steps) {
+    InferredLemmas with(List<InvariantSearch.Invariant> invariants, List<InvariantSearch.GoodRoundLemma> steps) {
         return InferredLemmas.of(
                 Stream.concat(known.stream(), invariants.stream()).toList(), steps, stated.system);
     }
@@ -56,7 +56,10 @@ final class InferenceProgress implements SearchListener {
     }
 
     @Override
-    public void closed(ProofObligation obligation, List<Search.Invariant> invariants, List<Search.Step> steps) {
+    public void closed(
+            ProofObligation obligation,
+            List<InvariantSearch.Invariant> invariants,
+            List<InvariantSearch.GoodRoundLemma> steps) {
         open.removeIf(it -> it.name().equals(obligation.name()));
         tell(with(invariants, steps));
     }

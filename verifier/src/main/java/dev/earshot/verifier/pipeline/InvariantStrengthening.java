@@ -1,13 +1,13 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -68,16 +68,16 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /** Searches the invariants that a system lacks which has the known ones, and these decisions. */
-    DecidedSystem<P> searchedFrom(List<Search.Invariant> known, RoundSystem system, Decisions decided) {
+    DecidedSystem<P> searchedFrom(List<InvariantSearch.Invariant> known, RoundSystem system, Decisions decided) {
         Prover prover = stated.scheduler.prover(stated.options.proving());
         double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
-        long effort = (long) (share * Search.EFFORT);
+        long effort = (long) (share * InvariantSearch.EFFORT);
         InferenceProgress progress = new InferenceProgress(stated, effort, known, decided);
         progress.tell(progress.with(List.of(), List.of()));
-        Search.Found found;
+        InvariantSearch.InferenceResult found;
         try {
             Session session = new Session(system, prover, stated.session.groups());
-            found = DeepStack.call(() -> Search.run(
+            found = DeepStack.call(() -> InvariantSearch.run(
                     stated.protocol, stated.instances::among, session, prover, taken(stated), effort, progress));
         } catch (RuntimeException e) {
             // the verdicts from the stated invariants do not depend on the search
@@ -97,7 +97,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /** Checks and proves lemmas, wherever they come from. */
-    DecidedSystem<P> proved(InferredLemmas lemmas, Optional<Search.Open> open, List<String> notes) {
+    DecidedSystem<P> proved(InferredLemmas lemmas, Optional<InvariantSearch.FirstOpenGoal> open, List<String> notes) {
         if (lemmas.isEmpty() || stated.scheduler.isCancelled()) {
             return new DecidedSystem<>(stated, before, open, notes);
         }
@@ -156,7 +156,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     /** The names that no lemma may have: obligations, runs and the proofs of parts refer to a claim by its name. */
     static Set<String> taken(ProofContext<?> stated) {
         Set<String> taken = FoundNames.taken(stated.system);
-        Account.of(stated.protocol.spec()).entries().forEach(it -> taken.add(it.name()));
+        ClaimStatusTable.of(stated.protocol.spec()).entries().forEach(it -> taken.add(it.name()));
         stated.system.settled().forEach(part -> taken.addAll(part.claims()));
         taken.addAll(List.of(Obligations.DEFINEDNESS, Violation.DEFINEDNESS));
         return taken;

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.ClosingRule;
@@ -9,7 +9,7 @@ import dev.earshot.verifier.liveness.LivenessCheck;
 import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -34,17 +34,17 @@ final class LivenessTasks {
     }
 
     /** Runs the tasks; nothing if the verification is cancelled meanwhile. */
-    List<Liveness> of(List<ClaimReport> claims, String className) {
-        List<Future<Liveness>> tasks = system.terminations().stream()
+    List<LivenessRequirements> of(List<ClaimReport> claims, String className) {
+        List<Future<LivenessRequirements>> tasks = system.terminations().stream()
                 .filter(chain -> claims.stream()
                         .anyMatch(it -> it.name().equals(chain.name()) && it.verdict() instanceof Verdict.Proved))
                 .map(chain -> context.scheduler.workers().start(() -> of(chain, className)))
                 .toList();
-        List<Liveness> found = tasks.stream().map(Workers::result).toList();
+        List<LivenessRequirements> found = tasks.stream().map(Workers::result).toList();
         return context.scheduler.isCancelled() ? List.of() : found;
     }
 
-    private Liveness of(RoundChain chain, String className) {
+    private LivenessRequirements of(GoodRoundChain chain, String className) {
         Settings settings = LivenessCheck.limited(context.options.proving());
         try {
             Counterexamples<?> real = new Counterexamples<>(context.instances.loader(), system);

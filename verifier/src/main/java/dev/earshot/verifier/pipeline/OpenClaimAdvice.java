@@ -2,17 +2,17 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.advice.Adviser;
-import dev.earshot.verifier.advice.Finding;
-import dev.earshot.verifier.counterexample.SmallNumbers;
+import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.advice.ClaimAdvice;
+import dev.earshot.verifier.advice.ProofAdviser;
+import dev.earshot.verifier.counterexample.IntegerShrinker;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.inference.search.Suggestions;
+import dev.earshot.verifier.inference.search.InvariantSuggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decisions;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class OpenClaimAdvice {
     private final Set<String> refuted;
     private final Set<String> failed;
-    private final Supplier<Suggestions.Found> inference;
+    private final Supplier<InvariantSuggestions.ProvedSuggestions> inference;
     private final Supplier<Asking> asking;
 
     /** By name, the claims that were advised on before the long searches for runs. */
@@ -59,15 +59,21 @@ final class OpenClaimAdvice {
                 .map(ObligationReport::name)
                 .collect(Collectors.toSet());
         // a refutation is the answer, and inference cannot succeed beside it
-        Set<String> invalid = context.inference == Backend.Inference.SUGGEST && !options.quick() && refuted.isEmpty()
-                ? invalid(claims, outcomes)
-                : Set.of();
+        Set<String> invalid =
+                context.inference == VerificationBackend.InferenceMode.SUGGEST && !options.quick() && refuted.isEmpty()
+                        ? invalid(claims, outcomes)
+                        : Set.of();
         this.inference = once(() -> invalid.isEmpty()
-                ? Suggestions.Found.NONE
-                : Suggestions.of(
-                        protocol, Instances.of(protocol)::among, session, context.prover, invalid, Suggestions.EFFORT));
+                ? InvariantSuggestions.ProvedSuggestions.NONE
+                : InvariantSuggestions.of(
+                        protocol,
+                        Instances.of(protocol)::among,
+                        session,
+                        context.prover,
+                        invalid,
+                        InvariantSuggestions.EFFORT));
         this.asking = once(() -> new Asking(
-                new Adviser(protocol, session, options.proving(), invalid, inference),
+                new ProofAdviser(protocol, session, options.proving(), invalid, inference),
                 session.model(),
                 context.obligations,
                 outcomes,
@@ -155,7 +161,7 @@ final class OpenClaimAdvice {
 
     /** Puts to the adviser the question that fits each verdict. */
     private record Asking(
-            Adviser adviser,
+            ProofAdviser adviser,
             RoundSystem system,
             List<ProofObligation> obligations,
             Map<ProofObligation, Outcome> outcomes,
@@ -165,7 +171,7 @@ final class OpenClaimAdvice {
             Optional<ObligationReport> cause = claim.obligations().stream()
                     .filter(each -> isCause(each.verdict(), claim.verdict()))
                     .findFirst();
-            Optional<Finding> finding = cause.isPresent()
+            Optional<ClaimAdvice> finding = cause.isPresent()
                     ? obligation(cause.get()).flatMap(obligation -> finding(obligation, claim))
                     : wanted(claim).map(adviser::ofUnreached);
             Verdict verdict = finding.map(it -> with(claim.verdict(), it)).orElse(claim.verdict());
@@ -185,7 +191,7 @@ final class OpenClaimAdvice {
                     verdict,
                     claim.scope(),
                     told,
-                    finding.map(Finding::diagnosis));
+                    finding.map(ClaimAdvice::diagnosis));
         }
 
         /** An unknown claim has the reason of one obligation, and the bounds of all. */
@@ -205,16 +211,16 @@ final class OpenClaimAdvice {
         private Verdict undiagnosed(ObligationReport report) {
             return report.verdict() instanceof Verdict.NotInductive
                             && obligation(report).filter(adviser::isRestricted).isPresent()
-                    ? new Verdict.Unknown(Adviser.RESTRICTED, Optional.empty(), "")
+                    ? new Verdict.Unknown(ProofAdviser.RESTRICTED, Optional.empty(), "")
                     : report.verdict();
         }
 
-        private Optional<Finding> finding(ProofObligation obligation, ClaimReport claim) {
+        private Optional<ClaimAdvice> finding(ProofObligation obligation, ClaimReport claim) {
             Verdict verdict = claim.verdict();
             Optional<Structure> model = Optional.empty();
             if (obligation.kind() != Obligation.Kind.POSSIBLE) {
                 model = outcomes.get(obligation) instanceof Outcome.Refuted refuted
-                        ? Optional.of(SmallNumbers.in(refuted.structure(), obligation))
+                        ? Optional.of(IntegerShrinker.in(refuted.structure(), obligation))
                         : verdict instanceof Verdict.Unknown unknown
                                         && !unknown.leaf().isEmpty()
                                 ? Optional.empty()
@@ -234,7 +240,7 @@ final class OpenClaimAdvice {
                     .flatMap(each -> obligation(each).stream())
                     .toList();
             return Optional.of(
-                    adviser.ofOpen(obligation, new Adviser.Failure(unknown.leaf(), held), failing, siblings));
+                    adviser.ofOpen(obligation, new ProofAdviser.Failure(unknown.leaf(), held), failing, siblings));
         }
 
         /** The state that a run was to reach for the claim. */
@@ -250,7 +256,7 @@ final class OpenClaimAdvice {
                     .findFirst();
         }
 
-        private static Verdict with(Verdict verdict, Finding finding) {
+        private static Verdict with(Verdict verdict, ClaimAdvice finding) {
 
             if (finding.why().isPresent()) {
                 return new Verdict.Unknown(finding.why().get(), Optional.empty(), "", finding.next());

@@ -4,13 +4,13 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.advice.Adviser;
-import dev.earshot.verifier.advice.Finding;
+import dev.earshot.verifier.advice.ClaimAdvice;
+import dev.earshot.verifier.advice.ProofAdviser;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.inference.search.Search;
-import dev.earshot.verifier.inference.search.Suggestions;
+import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.inference.search.InvariantSuggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ObligationProver;
@@ -30,7 +30,7 @@ final class OpenGoalExample {
 
     /** The claim with the search's step and the advice on that; empty unless the real code reproduces it. */
     static <P extends RoundProcess<?, ?>> Optional<ClaimReport> of(
-            ProofContext<P> context, Search.Open open, ClaimReport claim) {
+            ProofContext<P> context, InvariantSearch.FirstOpenGoal open, ClaimReport claim) {
         ProofObligation goal = open.obligation();
         if (!claim.name().equals(open.claim())
                 || !(claim.verdict() instanceof Verdict.NotInductive)
@@ -40,14 +40,18 @@ final class OpenGoalExample {
         }
         Structure model = open.step().get();
         Session session = new Session(open.system(), context.prover, context.session.groups());
-        Adviser adviser = new Adviser(
-                context.protocol, session, context.options.proving(), Set.of(), () -> Suggestions.Found.NONE);
+        ProofAdviser adviser = new ProofAdviser(
+                context.protocol,
+                session,
+                context.options.proving(),
+                Set.of(),
+                () -> InvariantSuggestions.ProvedSuggestions.NONE);
         if (adviser.isRestricted(goal)
                 || !(new Counterexamples<>(context.instances.loader(), open.system()).execute(goal, model)
                         instanceof Execution.Reproduced step)) {
             return Optional.empty();
         }
-        Finding finding = adviser.ofFalse(goal, model, Optional.of(step.trace()));
+        ClaimAdvice finding = adviser.ofFalse(goal, model, Optional.of(step.trace()));
         Verdict verdict = new Verdict.NotInductive(
                 step.trace(),
                 ObligationProver.parts(context.culprits, context.protocol.type().getName(), step.trace()),

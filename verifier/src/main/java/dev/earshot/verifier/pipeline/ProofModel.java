@@ -4,10 +4,10 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.ClosingRule;
-import dev.earshot.verifier.composition.Composition;
+import dev.earshot.verifier.composition.ComposedSystem;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
 import dev.earshot.verifier.proof.ProofContext;
-import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.function.Function;
  * @param <P> the processes
  */
 record ProofModel<P extends RoundProcess<?, ?>>(
-        ReadProtocol<P> subject, List<ClosingRule> closingRules, Composition composition, RoundSystem system) {
+        ReadProtocol<P> subject, List<ClosingRule> closingRules, ComposedSystem composition, RoundSystem system) {
     /** Which auxiliary invariants were chosen. They have obligations like any other, so the choice is not trusted. */
     private record Chosen(List<String> invariants) {}
 
@@ -38,7 +38,7 @@ record ProofModel<P extends RoundProcess<?, ?>>(
             List<ClosingRule> closingRules,
             Set<String> asked,
             Function<Protocol<?>, Report> verifier) {
-        Composition composition = Composition.of(subject.protocol(), subject.simplified(), verifier);
+        ComposedSystem composition = ComposedSystem.of(subject.protocol(), subject.simplified(), verifier);
         RoundSystem whole = composition.system();
         RoundSystem system = withAuxiliaryInvariants(subject, asked.isEmpty() ? whole : whole.withClaims(asked));
         // two proved parts have had all random cases on the same code; the solver still makes one for each missed
@@ -52,7 +52,7 @@ record ProofModel<P extends RoundProcess<?, ?>>(
     }
 
     private static RoundSystem withAuxiliaryInvariants(ReadProtocol<?> subject, RoundSystem stated) {
-        RoutineInvariants guessed = RoutineInvariants.of(subject.setup().reader(), subject.protocol(), stated);
+        AuxiliaryInvariants guessed = AuxiliaryInvariants.of(subject.setup().reader(), subject.protocol(), stated);
         if (guessed.isNeedless()) {
             return guessed.with(List.of());
         }

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decisions;
@@ -32,8 +32,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
 
     /** Generates the obligations, and reads the lemma file. */
     ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
-        Backend.Setup setup = model.subject().setup();
-        boolean infers = setup.inference() == Backend.Inference.PROVE;
+        VerificationBackend.Setup setup = model.subject().setup();
+        boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
         ProofContext<P> stated = model.withObligations();
         this.checks = checks;
         this.lemmaFile = new SavedLemmas<>(
@@ -167,7 +167,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     }
 
     private boolean mayInfer() {
-        return context.inference == Backend.Inference.PROVE && context.lemmas.isEmpty() && !context.options.quick();
+        return context.inference == VerificationBackend.InferenceMode.PROVE
+                && context.lemmas.isEmpty()
+                && !context.options.quick();
     }
 
     private boolean isForInference(ProofAttempt<P> attempt) {

@@ -11,7 +11,7 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.runs.RunSearches;
-import dev.earshot.verifier.session.BranchNotes;
+import dev.earshot.verifier.session.BranchReachabilityNotes;
 import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ record ProvisionalVerdicts(
         checks.startOnObligations(context);
         ProvedClaims.all(context.system, decisions).ifPresent(all -> checks.startOnProofs(context, all));
         WitnessSearches<P> witnesses = new WitnessSearches<>(proofs);
-        Optional<BranchNotes> branches = branchNotes(proofs);
+        Optional<BranchReachabilityNotes> branches = branchNotes(proofs);
 
         RunSearches<P> runs = attempt.runs();
         Map<String, Trace> executions = new LinkedHashMap<>(runs.broken());
@@ -60,20 +60,20 @@ record ProvisionalVerdicts(
                 derivation::excludesRunsAgainst,
                 ReportNotes.of(SpecificationNotes.of(
                                 context.system, decisions, runs.broken().keySet()))
-                        .and(branches.map(BranchNotes::await).orElse(ReportNotes.NONE))
+                        .and(branches.map(BranchReachabilityNotes::await).orElse(ReportNotes.NONE))
                         .and(attempt.notes()));
     }
 
     /** Queues the search for branches that cannot be taken. Those of a sequence are told with its parts. */
-    private static Optional<BranchNotes> branchNotes(DecidedSystem<?> proofs) {
+    private static Optional<BranchReachabilityNotes> branchNotes(DecidedSystem<?> proofs) {
         ProofContext<?> context = proofs.context();
         boolean isWanted = context.system.settled().isEmpty()
                 && proofs.isAllProved()
                 && !context.obligations.isEmpty()
                 && !context.options.quick();
         return isWanted
-                ? Optional.of(
-                        new BranchNotes(context.session, context.options.proving(), context.results, context.scheduler))
+                ? Optional.of(new BranchReachabilityNotes(
+                        context.session, context.options.proving(), context.results, context.scheduler))
                 : Optional.empty();
     }
 

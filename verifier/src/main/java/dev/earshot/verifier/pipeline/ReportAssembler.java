@@ -1,27 +1,27 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Backend;
-import dev.earshot.verifier.Inferred;
-import dev.earshot.verifier.Internals;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ApiTypeFactory;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.InferenceSummary;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.counterexample.UnreadCode;
+import dev.earshot.verifier.counterexample.SamplingFallback;
 import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.RequiredCheck;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.pipeline.ProofGate.FinalVerdicts;
 import dev.earshot.verifier.proof.InferredLemmas;
-import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.time.Duration;
@@ -43,8 +43,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final String className;
     private final Set<String> asked;
-    private final Backend.Setup setup;
-    private final Scheduler scheduler;
+    private final VerificationBackend.Setup setup;
+    private final VerificationScheduler scheduler;
     private final boolean isPart;
 
     /**
@@ -53,7 +53,12 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
      * @param asked the claims that are verified, or none for all
      * @param isPart whether the protocol is verified for a sequence, which needs no advice on running it
      */
-    ReportAssembler(Protocol<P> protocol, Set<String> asked, Backend.Setup setup, Scheduler scheduler, boolean isPart) {
+    ReportAssembler(
+            Protocol<P> protocol,
+            Set<String> asked,
+            VerificationBackend.Setup setup,
+            VerificationScheduler scheduler,
+            boolean isPart) {
         this.protocol = protocol;
         this.className = protocol.type().getName();
         this.asked = asked;
@@ -65,16 +70,17 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     /** The report on code that the reader refuses. Nothing is proved of it, but a run may refute a claim. */
     Report ofRefusedCode(Reading reading) {
         List<Report.Refusal> refusals = reading.refusals().stream()
-                .map(refusal -> new Report.Refusal(Internals.place(className, refusal.where()), refusal.toString()))
+                .map(refusal ->
+                        new Report.Refusal(ApiTypeFactory.place(className, refusal.where()), refusal.toString()))
                 .toList();
-        UnreadCode searched = UnreadCode.search(protocol, asked, scheduler::isCancelled);
+        SamplingFallback searched = SamplingFallback.search(protocol, asked, scheduler::isCancelled);
         return new Report(
                 protocol.name(),
                 className,
                 List.of(),
                 "",
                 refusals,
-                Accounting.unread(protocol, asked, searched.runs()),
+                ClaimAccounting.unread(protocol, asked, searched.runs()),
                 List.of(searched.note()),
                 Report.Validation.NONE,
                 List.of(),
@@ -102,24 +108,25 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
         ReportNotes notes = ReportNotes.of(model.composition().notes())
                 .and(model.subject().reading().notes())
-                .and(RoutineInvariants.notes(system))
+                .and(AuxiliaryInvariants.notes(system))
                 .and(checks.notes(RequiredCheck.Target.READING))
                 .and(onVerdicts)
                 .and(checks.notes(RequiredCheck.Target.PROOFS))
                 .and(closingNotes(model, verdicts.claims(), stopped))
                 .and(attempt.lemmaFile().close(proofs, isFinal));
-        List<Liveness> liveness = isPart
+        List<LivenessRequirements> liveness = isPart
                 ? List.of()
                 : new LivenessTasks(proofs.context(), model.closingRules()).of(verdicts.claims(), className);
         return new Report(
                 protocol.name(),
                 className,
                 system.rounds().stream()
-                        .map(round -> new Report.RoundReport(round.name(), Internals.place(className, round.where())))
+                        .map(round ->
+                                new Report.RoundReport(round.name(), ApiTypeFactory.place(className, round.where())))
                         .toList(),
                 system.print(),
                 List.of(),
-                Accounting.claims(protocol, asked, verdicts.claims(), inferred(proofs, system), liveness),
+                ClaimAccounting.claims(protocol, asked, verdicts.claims(), inferred(proofs, system), liveness),
                 notes.view(),
                 checks.coverage().validation(),
                 checks.coverage().explored(),
@@ -130,8 +137,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     }
 
     private List<String> closingNotes(ProofModel<P> model, List<ClaimReport> claims, int stopped) {
-        List<String> notes = new ArrayList<>(Wording.replaced(protocol));
-        if (claims.isEmpty() && asked.stream().anyMatch(Accounting::isDefinedness)) {
+        List<String> notes = new ArrayList<>(ClaimMessages.replaced(protocol));
+        if (claims.isEmpty() && asked.stream().anyMatch(ClaimAccounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
         SpecificationNotes.leftOut(model.subject().simplified(), model.system()).ifPresent(notes::add);
@@ -146,17 +153,18 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         return notes;
     }
 
-    private Optional<Inferred> inferred(DecidedSystem<P> proofs, RoundSystem stated) {
+    private Optional<InferenceSummary> inferred(DecidedSystem<P> proofs, RoundSystem stated) {
         InferredLemmas lemmas = proofs.context().lemmas;
         Optional<String> open = proofs.openGoal().map(goal -> goal.claim());
         return lemmas.isEmpty() && open.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Inferred(
+                : Optional.of(new InferenceSummary(
                         lemmas.statements(), lemmas.rounds(stated), open, withoutInference(protocol, asked, setup)));
     }
 
     /** Static, so that a report holds on to no solver. */
-    private static Supplier<Report> withoutInference(Protocol<?> protocol, Set<String> claims, Backend.Setup setup) {
+    private static Supplier<Report> withoutInference(
+            Protocol<?> protocol, Set<String> claims, VerificationBackend.Setup setup) {
         Verifier verifier =
                 new Verifier(setup.options(), Progress.none(), setup.reader(), setup.store()).inferring(false);
         Memo<Set<String>, Report> once = new Memo<>(asked -> verifier.verify(protocol, asked));

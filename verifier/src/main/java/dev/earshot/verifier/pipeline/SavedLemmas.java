@@ -1,8 +1,8 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.inference.search.Restored;
-import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decisions;
@@ -10,7 +10,7 @@ import dev.earshot.verifier.proof.InferredLemmas;
 import dev.earshot.verifier.proof.ObligationProver;
 import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.store.LemmaFolder;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,8 +33,8 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     private final ProofContext<P> stated;
     private final Optional<LemmaFolder> folder;
     private final List<String> problems = new ArrayList<>();
-    private final List<Search.Invariant> invariants = new ArrayList<>();
-    private List<Search.Step> steps = List.of();
+    private final List<InvariantSearch.Invariant> invariants = new ArrayList<>();
+    private List<InvariantSearch.GoodRoundLemma> steps = List.of();
     private String text = "";
 
     /** @param whole the system with the claims that are not asked for, too */
@@ -44,7 +44,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
         try {
             text = folder.isPresent() ? folder.get().read(stated.protocol) : "";
             if (!text.isEmpty()) {
-                Restored restored = new Restored(stated.protocol, whole);
+                RestoredLemmas restored = new RestoredLemmas(stated.protocol, whole);
                 problems.addAll(new LemmaText(stated.protocol, whole).read(text, restored));
                 steps = restored.steps();
                 invariants.addAll(restored.invariants());
@@ -58,7 +58,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     }
 
     /** The entry of the lemmas that have proved everything with this very file. */
-    Results.Entry<InferredLemmas> entry() {
+    TaskResultCache.Entry<InferredLemmas> entry() {
         return stated.storedLemmas(text);
     }
 
@@ -98,7 +98,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
         return invariants.removeIf(it -> names.contains(it.claim().name()));
     }
 
-    private InferredLemmas lemmas(List<Search.Step> with) {
+    private InferredLemmas lemmas(List<InvariantSearch.GoodRoundLemma> with) {
         return InferredLemmas.of(invariants, with, stated.system);
     }
 

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -11,14 +11,14 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.Scopes;
+import dev.earshot.verifier.obligation.VerdictScopeBuilder;
 import dev.earshot.verifier.proof.Decision;
 import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.ObligationProver;
 import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.scope.VerdictScope;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class VerdictDerivation {
     }
 
     private final RoundSystem system;
-    private final Scopes scopes;
+    private final VerdictScopeBuilder scopes;
     private final String className;
     private final Map<ProofObligation, Decision> decided;
     private final Map<String, Trace> executions;
@@ -84,7 +84,7 @@ final class VerdictDerivation {
                         new Decision(
                                 new ObligationReport(
                                         obligation.name() + ", by the proof of " + part,
-                                        Internals.place(className, obligation.where()),
+                                        ApiTypeFactory.place(className, obligation.where()),
                                         Decision.proved(system),
                                         0,
                                         Duration.ZERO,
@@ -93,7 +93,7 @@ final class VerdictDerivation {
                                 Optional.empty(),
                                 false,
                                 Decision.InSmallGroups.NOT_APPLICABLE)));
-        this.scopes = new Scopes(context.protocol, system, List.copyOf(this.decided.keySet()));
+        this.scopes = new VerdictScopeBuilder(context.protocol, system, List.copyOf(this.decided.keySet()));
         this.executions = executions;
         this.unreached = unreached;
         this.isSearchedFully = isSearchedFully;
@@ -180,9 +180,9 @@ final class VerdictDerivation {
             claims.add(report(Obligations.DEFINEDNESS, Kind.DEFINEDNESS, where, scopes.ofRuns(List.of())));
         }
         system.claims().forEach(claim -> claims.add(report(claim, claim.isLemma() ? Kind.LEMMA : kind(claim.kind()))));
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
-            claims.add(report(chain.name(), Kind.TERMINATION, Internals.place(className, chain.where()), scope));
+            claims.add(report(chain.name(), Kind.TERMINATION, ApiTypeFactory.place(className, chain.where()), scope));
         }
         return claims;
     }
@@ -190,7 +190,7 @@ final class VerdictDerivation {
     private ClaimReport report(GuidedClaim claim, Kind kind) {
         List<Sequent> own = sequents(claim.name());
         VerdictScope scope = kind == Kind.ASSUMPTION ? scopes.ofAssumption(own) : scopes.ofRuns(own);
-        return report(claim.name(), kind, Internals.place(className, claim.where()), scope);
+        return report(claim.name(), kind, ApiTypeFactory.place(className, claim.where()), scope);
     }
 
     private static Kind kind(StatedClaim.Kind kind) {
@@ -334,7 +334,7 @@ final class VerdictDerivation {
         if (first instanceof Verdict.Unknown one && second instanceof Verdict.Unknown other) {
             return new Verdict.Unknown(
                     one.why(),
-                    one.held().flatMap(held -> other.held().map(it -> Internals.meet(held, it))),
+                    one.held().flatMap(held -> other.held().map(it -> ApiTypeFactory.meet(held, it))),
                     one.leaf(),
                     one.hint());
         }

@@ -2,9 +2,9 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.crosscheck.CheckResults;
@@ -12,11 +12,11 @@ import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.crosscheck.ProofsToCheck;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +33,9 @@ import java.util.concurrent.Future;
 final class Verification<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final Set<String> asked;
-    private final Backend.Setup setup;
-    private final Scheduler scheduler;
-    private final Results results;
+    private final VerificationBackend.Setup setup;
+    private final VerificationScheduler scheduler;
+    private final TaskResultCache results;
     private final ReportAssembler<P> reports;
     private final boolean isPart;
 
@@ -43,15 +43,16 @@ final class Verification<P extends RoundProcess<?, ?>> {
     private final Map<ProofObligation, Certificate> certificates;
 
     /** A verification of these claims, or of all if none is named. */
-    Verification(Protocol<P> protocol, Set<String> asked, Backend.Setup setup, Scheduler scheduler) {
+    Verification(
+            Protocol<P> protocol, Set<String> asked, VerificationBackend.Setup setup, VerificationScheduler scheduler) {
         this(protocol, asked, setup, scheduler, false, new LinkedHashMap<>());
     }
 
     private Verification(
             Protocol<P> protocol,
             Set<String> asked,
-            Backend.Setup setup,
-            Scheduler scheduler,
+            VerificationBackend.Setup setup,
+            VerificationScheduler scheduler,
             boolean isPart,
             Map<ProofObligation, Certificate> certificates) {
         this.protocol = protocol;
@@ -65,8 +66,8 @@ final class Verification<P extends RoundProcess<?, ?>> {
     }
 
     /** The store as one verification sees it: nothing is stored once a task may have been cut short. */
-    static Results results(Backend.Setup setup, Scheduler scheduler) {
-        return new Results(setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0);
+    static TaskResultCache results(VerificationBackend.Setup setup, VerificationScheduler scheduler) {
+        return new TaskResultCache(setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0);
     }
 
     /**
@@ -118,7 +119,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
     }
 
     private Report verifyPart(Protocol<?> part) {
-        Backend.Setup silent = new Backend.Setup(
+        VerificationBackend.Setup silent = new VerificationBackend.Setup(
                 setup.options(),
                 Progress.none(),
                 setup.reader(),

@@ -6,8 +6,8 @@ import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.StoredRun;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ final class WitnessSearches<P extends RoundProcess<?, ?>> {
                 reaching.put(claim.name(), search(claim.name(), runs -> runs.reaching(claim, isThorough)));
             }
         }
-        for (RoundChain chain : context.system.terminations()) {
+        for (GoodRoundChain chain : context.system.terminations()) {
             boolean isProved = proofs.decisions()
                     .areProved(each -> each.isFoundation() || each.claim().equals(chain.name()));
             if (chain.start().isPresent() && isProved) {

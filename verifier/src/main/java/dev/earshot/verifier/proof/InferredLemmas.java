@@ -4,16 +4,16 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.inference.search.Restored;
-import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.Places;
-import dev.earshot.verifier.transition.RoundChain;
+import dev.earshot.verifier.transition.RoundLayout;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.util.ArrayList;
@@ -43,15 +43,16 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
     public record Step(int termination, int link, Map<Integer, StoredTerm> at) {}
 
     /** What the search adds to the system. */
-    public static InferredLemmas of(List<Search.Invariant> found, List<Search.Step> ends, RoundSystem system) {
+    public static InferredLemmas of(
+            List<InvariantSearch.Invariant> found, List<InvariantSearch.GoodRoundLemma> ends, RoundSystem system) {
         List<Invariant> invariants = found.stream()
-                .map(Search.Invariant::claim)
+                .map(InvariantSearch.Invariant::claim)
                 .map(it -> new Invariant(it.name(), it.kind() == StatedClaim.Kind.INVARIANT_SINCE_START, stored(it)))
                 .toList();
         List<Step> steps = new ArrayList<>();
         for (int t = 0; t < system.terminations().size(); t++) {
-            RoundChain chain = system.terminations().get(t);
-            for (Search.Step step : ends) {
+            GoodRoundChain chain = system.terminations().get(t);
+            for (InvariantSearch.GoodRoundLemma step : ends) {
                 if (step.termination().equals(chain.name())
                         && step.link() < chain.links().size() - 1) {
                     int round =
@@ -64,17 +65,17 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
                 invariants,
                 steps,
                 Stream.concat(
-                                found.stream().map(Search.Invariant::statement),
-                                ends.stream().map(Search.Step::statement))
+                                found.stream().map(InvariantSearch.Invariant::statement),
+                                ends.stream().map(InvariantSearch.GoodRoundLemma::statement))
                         .toList());
     }
 
     /** The text of a lemma file. */
     public String text(Protocol<?> protocol, RoundSystem system) {
-        List<Restored.Step> ends = new ArrayList<>();
+        List<RestoredLemmas.Step> ends = new ArrayList<>();
         steps.forEach(step -> step.at()
                 .values()
-                .forEach(it -> ends.add(new Restored.Step(
+                .forEach(it -> ends.add(new RestoredLemmas.Step(
                         system.terminations().get(step.termination()).name(), step.link(), it.term()))));
         return new LemmaText(protocol, system).write(claims(), ends);
     }
@@ -99,7 +100,7 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
     }
 
     private static String where(Invariant invariant, RoundSystem system) {
-        Places places = system.places();
+        RoundLayout places = system.places();
         List<String> where = new ArrayList<>();
         // no round leads back to an opening
         if (places.opening() > 0 && invariant.at().containsKey(0)) {
@@ -135,7 +136,7 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
             return invariants.stream().anyMatch(it -> it.name().equals(obligation.claim()));
         }
         return steps.stream().anyMatch(step -> {
-            RoundChain chain = system.terminations().get(step.termination());
+            GoodRoundChain chain = system.terminations().get(step.termination());
             return chain.name().equals(obligation.claim())
                     && chain.links()
                             .get(step.link())
@@ -147,13 +148,13 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
 
     /** The system with these lemmas among its claims. */
     public RoundSystem addedTo(RoundSystem system) {
-        List<RoundChain> chains = new ArrayList<>(system.terminations());
+        List<GoodRoundChain> chains = new ArrayList<>(system.terminations());
         steps.forEach(step -> chains.set(step.termination(), with(step, chains.get(step.termination()))));
         return system.claiming(system.claims(), chains).withFound(claims());
     }
 
-    private static RoundChain with(Step step, RoundChain chain) {
-        List<RoundChain.Link> links = new ArrayList<>(chain.links());
+    private static GoodRoundChain with(Step step, GoodRoundChain chain) {
+        List<GoodRoundChain.Link> links = new ArrayList<>(chain.links());
         GuidedClaim stated = links.get(step.link()).reached();
         List<StatedClaim.At> both = new ArrayList<>();
         for (StatedClaim.At at : stated.at()) {
@@ -165,9 +166,9 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
         }
         links.set(
                 step.link(),
-                new RoundChain.Link(
+                new GoodRoundChain.Link(
                         links.get(step.link()).conditions(),
                         new GuidedClaim(stated.kind(), stated.name(), stated.where(), both, stated.guidance())));
-        return new RoundChain(chain.name(), chain.where(), chain.start(), links);
+        return new GoodRoundChain(chain.name(), chain.where(), chain.start(), links);
     }
 }

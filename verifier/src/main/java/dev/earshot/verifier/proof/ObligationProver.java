@@ -1,24 +1,24 @@
 package dev.earshot.verifier.proof;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
-import dev.earshot.verifier.counterexample.SmallNumbers;
+import dev.earshot.verifier.counterexample.IntegerShrinker;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decision.InSmallGroups;
+import dev.earshot.verifier.session.BoundedCheck;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Remainder;
-import dev.earshot.verifier.session.Scheduler;
-import dev.earshot.verifier.session.Screening;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Bounds;
 import dev.earshot.verifier.smt.Outcome;
@@ -26,7 +26,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.store.KeptText;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundRelation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,23 +48,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks that decide obligations. After the {@link Screening} each has a proof for all n, an executed counterexample
+ * The tasks that decide obligations. After the {@link BoundedCheck} each has a proof for all n, an executed counterexample
  * to induction, or neither.
  */
 public final class ObligationProver {
     private final Session session;
     private final List<ProofObligation> obligations;
     private final Options options;
-    private final Results results;
-    private final Scheduler scheduler;
+    private final TaskResultCache results;
+    private final VerificationScheduler scheduler;
     private final Verdict.Proved proved;
     private final BiFunction<ProofObligation, Structure, Execution> counterexamples;
     private final Culprits culprits;
     private final String className;
     private final BiConsumer<ProofObligation, ObligationReport> told;
     private final Remainder remainder;
-    private final Screening screening;
-    private final Memo<Map.Entry<ProofObligation, Patience>, Results.Entry<Results.Proof>> entries;
+    private final BoundedCheck screening;
+    private final Memo<Map.Entry<ProofObligation, Patience>, TaskResultCache.Entry<TaskResultCache.Proof>> entries;
 
     /** The obligations whose decision lacks the search of small groups, so that it is neither final nor stored. */
     private final Map<ProofObligation, Patience> provisional = new ConcurrentHashMap<>();
@@ -87,8 +87,8 @@ public final class ObligationProver {
             Prover prover,
             List<ProofObligation> obligations,
             Options options,
-            Results results,
-            Scheduler scheduler,
+            TaskResultCache results,
+            VerificationScheduler scheduler,
             BiFunction<ProofObligation, Structure, Execution> counterexamples,
             Culprits culprits,
             String className,
@@ -104,8 +104,8 @@ public final class ObligationProver {
         this.className = className;
         this.told = told;
         this.remainder = new Remainder(session, scheduler.workers());
-        this.screening =
-                new Screening(prover, scheduler, obligations, session.groups().least());
+        this.screening = new BoundedCheck(
+                prover, scheduler, obligations, session.groups().least());
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }
 
@@ -243,7 +243,7 @@ public final class ObligationProver {
         }
         // what is proved without a failing invariant depends on more than this obligation
         boolean isPure = !remainder.hasProved(obligation.alternatives().get(0));
-        Optional<Results.Proof> proof =
+        Optional<TaskResultCache.Proof> proof =
                 isPure ? stored(obligation, options.quick() ? Patience.WHOLE : patience) : Optional.empty();
         if (proof.isPresent() && (!proof.get().isLong() || budget.grants(obligation))) {
             return new Decision(
@@ -269,7 +269,7 @@ public final class ObligationProver {
                 : prove(obligation, patience, budget, isPure, start);
     }
 
-    private Optional<Results.Proof> stored(ProofObligation obligation, Patience patience) {
+    private Optional<TaskResultCache.Proof> stored(ProofObligation obligation, Patience patience) {
         return entries.of(Map.entry(obligation, patience))
                 .find()
                 .filter(proof -> proof.alternative() >= 0
@@ -308,7 +308,7 @@ public final class ObligationProver {
     private Decision prove(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, boolean isPure, long start) {
         Optional<SmallGroups> small = screening.small(obligation);
-        Optional<Results.Entry<Unproved>> attempts = small.filter(
+        Optional<TaskResultCache.Entry<Unproved>> attempts = small.filter(
                         it -> isPure && it.refuted().isEmpty())
                 .map(any -> results.of(
                         Unproved.class,
@@ -317,7 +317,7 @@ public final class ObligationProver {
                                 screening.searchedWith(obligation),
                                 options.proving(),
                                 patience)));
-        Optional<Unproved> before = attempts.flatMap(Results.Entry::find)
+        Optional<Unproved> before = attempts.flatMap(TaskResultCache.Entry::find)
                 .filter(it -> it.text().equals(text(obligation)) && it.wasGranted() == budget.grants(obligation));
         int requests = budget.requests();
         Outcome outcome = null;
@@ -350,10 +350,10 @@ public final class ObligationProver {
                     : verdict;
         } else if (verdict.isGood() && isPure) {
             entries.of(Map.entry(obligation, patience))
-                    .keep(new Results.Proof(
+                    .keep(new TaskResultCache.Proof(
                             effort, obligation.alternatives().indexOf(shown), budget.requests() > requests, hasGap));
         } else if (outcome instanceof Outcome.Unknown open && before.isEmpty()) {
-            attempts.filter(Results.Entry::isStored)
+            attempts.filter(TaskResultCache.Entry::isStored)
                     .ifPresent(it -> it.keep(new Unproved(open, text(obligation), budget.grants(obligation))));
         }
         return new Decision(
@@ -390,7 +390,7 @@ public final class ObligationProver {
             ProofObligation obligation, Verdict verdict, long effort, long start, boolean cached) {
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return new ObligationReport(
-                obligation.name(), Internals.place(className, obligation.where()), verdict, effort, time, cached);
+                obligation.name(), ApiTypeFactory.place(className, obligation.where()), verdict, effort, time, cached);
     }
 
     /** A proof counts only if its premises are known to be possible. */
@@ -464,15 +464,15 @@ public final class ObligationProver {
     /** Which parts of the claim that the run breaks are false, as reports say it. */
     public static List<Verdict.FalsePart> parts(Culprits culprits, String className, Trace trace) {
         return culprits.of(trace).stream()
-                .map(part ->
-                        new Verdict.FalsePart(part.text(), Internals.place(className, part.where()), part.bindings()))
+                .map(part -> new Verdict.FalsePart(
+                        part.text(), ApiTypeFactory.place(className, part.where()), part.bindings()))
                 .toList();
     }
 
     private Verdict executed(ProofObligation obligation, Structure structure) {
         Execution execution = counterexamples.apply(obligation, structure);
         if (execution instanceof Execution.Reproduced
-                && counterexamples.apply(obligation, SmallNumbers.in(structure, obligation))
+                && counterexamples.apply(obligation, IntegerShrinker.in(structure, obligation))
                         instanceof Execution.Reproduced smaller) {
             execution = smaller;
         }

@@ -3,26 +3,26 @@ package dev.earshot.verifier.proof;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Instances;
-import dev.earshot.verifier.Internals;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.independence.Readings;
+import dev.earshot.verifier.independence.TranslationCache;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.runs.RunSearches;
-import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.SmallestGroups;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.ProtocolCode;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +41,12 @@ public final class ProofContext<P extends RoundProcess<?, ?>> {
     public final Protocol<P> protocol;
     public final RoundSystem read;
     public final RoundSystem system;
-    public final ProtocolCode code;
+    public final ProtocolCodeDigests code;
     public final Options options;
-    public final Results results;
-    public final Scheduler scheduler;
+    public final TaskResultCache results;
+    public final VerificationScheduler scheduler;
     public final Progress progress;
-    public final Backend.Inference inference;
+    public final VerificationBackend.InferenceMode inference;
     public final InferredLemmas lemmas;
     public final Instances<P> instances;
     public final Culprits culprits;
@@ -69,10 +69,10 @@ public final class ProofContext<P extends RoundProcess<?, ?>> {
             Protocol<P> protocol,
             RoundSystem read,
             RoundSystem system,
-            ProtocolCode code,
-            Results results,
-            Scheduler scheduler,
-            Backend.Setup setup) {
+            ProtocolCodeDigests code,
+            TaskResultCache results,
+            VerificationScheduler scheduler,
+            VerificationBackend.Setup setup) {
         this.protocol = protocol;
         this.read = read;
         this.system = system;
@@ -118,7 +118,7 @@ public final class ProofContext<P extends RoundProcess<?, ?>> {
     }
 
     /** The entry of lemmas that prove everything, as they were found with this lemma file. */
-    public Results.Entry<InferredLemmas> storedLemmas(String lemmaFile) {
+    public TaskResultCache.Entry<InferredLemmas> storedLemmas(String lemmaFile) {
         return results.of(
                 InferredLemmas.class,
                 () -> List.of(
@@ -150,7 +150,7 @@ public final class ProofContext<P extends RoundProcess<?, ?>> {
 
     /** Parameters are read as symbols, so one reading serves the explorer for all their values. */
     private Protocol<P> withReading(Protocol<P> instance) {
-        Readings.offer(instance, Optional.of(read));
+        TranslationCache.offer(instance, Optional.of(read));
         return instance;
     }
 
@@ -161,7 +161,7 @@ public final class ProofContext<P extends RoundProcess<?, ?>> {
                 code.ofStatement(claim),
                 only(form, claim),
                 session.groups(),
-                Internals.searching(options),
+                ApiTypeFactory.searching(options),
                 List.of(options.runningInAll(), options.largestRun(), options.phases(), options.states()));
     }
 
@@ -202,7 +202,7 @@ public final class ProofContext<P extends RoundProcess<?, ?>> {
                 of,
                 session.groups(),
                 options,
-                scheduler.prover(Internals.searching(options)),
+                scheduler.prover(ApiTypeFactory.searching(options)),
                 () -> scheduler.isCancelled() || needless.getAsBoolean(),
                 told);
     }

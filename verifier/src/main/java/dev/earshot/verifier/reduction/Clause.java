@@ -4,7 +4,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.reduction.quorums.Rule;
+import dev.earshot.verifier.reduction.quorums.TriggeredAxiom;
 import java.util.List;
 
 /**
@@ -36,7 +36,7 @@ public record Clause(String origin, List<Var> variables, Term matrix, List<List<
         this(origin, variables, matrix, patterns, 1);
     }
 
-    static Clause of(Rule rule) {
+    static Clause of(TriggeredAxiom rule) {
         return new Clause(rule.name(), rule.variables(), rule.matrix(), rule.patterns());
     }
 

@@ -14,12 +14,12 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.reduction.derivation.Trail;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
-import dev.earshot.verifier.reduction.lemmas.Progressions;
-import dev.earshot.verifier.reduction.lemmas.Relation;
-import dev.earshot.verifier.reduction.quorums.Focus;
+import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.reduction.lemmas.DoubleCountedRelation;
+import dev.earshot.verifier.reduction.lemmas.ResidueLemmaGuesser;
+import dev.earshot.verifier.reduction.quorums.QuorumSetSelector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -43,16 +43,16 @@ public final class Clauses {
     private static final int LARGEST_PIECE = 100;
 
     private final List<Clause> clauses = new ArrayList<>();
-    private final Encoding encoding;
+    private final ClauseEncoding encoding;
     private final Sets sets;
-    private final Trail trail;
-    private final Focus focus = new Focus(Sets.CARD);
+    private final DerivationTrail trail;
+    private final QuorumSetSelector focus = new QuorumSetSelector(Sets.CARD);
     private boolean isGoal;
     private final UnaryOperator<Term> inPieces = Rewriting.rewriter(this::piece);
     private int skolems;
     private int proxies;
 
-    private Clauses(Encoding encoding, Sets sets, Trail trail) {
+    private Clauses(ClauseEncoding encoding, Sets sets, DerivationTrail trail) {
         this.encoding = encoding;
         this.sets = sets;
         this.trail = trail;
@@ -60,13 +60,13 @@ public final class Clauses {
 
     /** The clauses of a leaf. */
     @SuppressWarnings("exports")
-    public static List<Clause> of(Leaf leaf, Encoding encoding) {
-        return of(leaf, encoding, new Trail());
+    public static List<Clause> of(Leaf leaf, ClauseEncoding encoding) {
+        return of(leaf, encoding, new DerivationTrail());
     }
 
     /** The same, with notes from which they can be derived. */
     @SuppressWarnings("exports")
-    public static List<Clause> of(Leaf leaf, Encoding encoding, Trail trail) {
+    public static List<Clause> of(Leaf leaf, ClauseEncoding encoding, DerivationTrail trail) {
         Clauses result = new Clauses(encoding, new Sets(encoding, leaf.senders(), trail), trail);
         for (Labelled hypothesis : leaf.hypotheses()) {
             result.add(hypothesis.label(), trail.premise(NormalForm.of(hypothesis.formula())));
@@ -77,13 +77,13 @@ public final class Clauses {
         result.add("not " + goal.label(), trail.premise(NormalForm.of(Terms.not(goal.formula()))));
         result.lemmas(leaf);
         List<Clause> all = new ArrayList<>(result.clauses);
-        if (encoding.has(Feature.BY_QUORUMS)) {
+        if (encoding.has(EncodingFeature.BY_QUORUMS)) {
             all.addAll(result.sets.quorums(leaf.formulas()));
             result.focus.marks().forEach(mark -> all.add(Clause.of(mark)));
         } else {
             all.addAll(result.sets.axioms());
         }
-        if (encoding.has(Feature.FURTHER)) {
+        if (encoding.has(EncodingFeature.FURTHER)) {
             all.addAll(Extremes.of(all, goal.formula()));
         }
         all.addAll(Seeds.of(all, encoding));
@@ -92,11 +92,11 @@ public final class Clauses {
     }
 
     private void lemmas(Leaf leaf) {
-        if (encoding.has(Feature.PROGRESSIONS)) {
-            Progressions.of(leaf.formulas()).forEach(lemma -> add("number of positions", trail.lemma(lemma)));
+        if (encoding.has(EncodingFeature.PROGRESSIONS)) {
+            ResidueLemmaGuesser.of(leaf.formulas()).forEach(lemma -> add("number of positions", trail.lemma(lemma)));
         }
-        if (encoding.has(Feature.DOUBLE_COUNTING)) {
-            for (Relation relation : Relation.in(leaf.formulas())) {
+        if (encoding.has(EncodingFeature.DOUBLE_COUNTING)) {
+            for (DoubleCountedRelation relation : DoubleCountedRelation.in(leaf.formulas())) {
                 add("double counting", trail.derived(relation.lemma(), relation::derive));
                 leaf.hypotheses().forEach(each -> instantiate(each.label(), each.formula(), relation.longest()));
                 Labelled goal = leaf.sequent().goal();
@@ -243,16 +243,19 @@ public final class Clauses {
     private void clause(String origin, Term matrix) {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
-        Focus.Usual usual = marked -> Triggers.of(variables, plain, isGoal, marked);
+        QuorumSetSelector.DefaultTriggers usual = marked -> Triggers.of(variables, plain, isGoal, marked);
         List<List<Term>> patterns = new ArrayList<>(
-                encoding.has(Feature.BY_QUORUMS) ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
-        if (encoding.has(Feature.FURTHER)) {
+                encoding.has(EncodingFeature.BY_QUORUMS)
+                        ? focus.patterns(plain, usual)
+                        : usual.patterns(sets.makers(plain)));
+        if (encoding.has(EncodingFeature.FURTHER)) {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }
-        if (encoding.has(Feature.TALLIES)) {
+        if (encoding.has(EncodingFeature.TALLIES)) {
             patterns.addAll(Triggers.ofTallies(variables, plain));
         }
-        boolean isPutOff = encoding.has(Feature.LATE_WITNESSES) && Rewriting.contains(plain, Clauses::isWitness);
+        boolean isPutOff =
+                encoding.has(EncodingFeature.LATE_WITNESSES) && Rewriting.contains(plain, Clauses::isWitness);
         Term stated = plain instanceof Apply apply && apply.size() > LARGEST_TREE ? inPieces.apply(plain) : plain;
         clauses.add(new Clause(origin, variables, stated, patterns, isPutOff ? PUT_OFF : 1));
         trail.clause(stated, matrix);

@@ -5,7 +5,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.reduction.senders.Senders;
+import dev.earshot.verifier.reduction.senders.SenderCountBounds;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @hidden
  */
 @Internal
-public record Leaf(List<String> path, Sequent sequent, Senders senders) implements Task {
+public record Leaf(List<String> path, Sequent sequent, SenderCountBounds senders) implements Task {
     /** The leaf of these parts. */
     public Leaf {
         path = List.copyOf(path);
@@ -26,7 +26,7 @@ public record Leaf(List<String> path, Sequent sequent, Senders senders) implemen
 
     /** A leaf in which no message is altered. */
     public Leaf(List<String> path, Sequent sequent) {
-        this(path, sequent, Senders.unaltered());
+        this(path, sequent, SenderCountBounds.unaltered());
     }
 
     /** What could not be proved, for people: the goal and where it comes from. */

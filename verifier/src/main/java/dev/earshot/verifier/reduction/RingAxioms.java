@@ -21,8 +21,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,22 +38,22 @@ final class RingAxioms {
      * None, unless the clauses speak of the ring. Laps say nothing new of positions alone, and cost an instance for
      * each pair.
      */
-    static List<Clause> of(List<Clause> clauses, Encoding encoding) {
+    static List<Clause> of(List<Clause> clauses, ClauseEncoding encoding) {
         List<Function> used = clauses.stream()
                 .flatMap(clause -> Rewriting.functions(clause.matrix()).stream())
                 .filter(function -> function.role() == Role.RING)
                 .toList();
         if (used.contains(Function.IN_TURN)) {
             // the last axiom has an instance for each pair
-            return encoding.has(Feature.FEW_INSTANCES) ? all().subList(0, 2) : all();
+            return encoding.has(EncodingFeature.FEW_INSTANCES) ? all().subList(0, 2) : all();
         }
         // sets taken three at a time have too many witnesses to place each in the ring
-        if (used.isEmpty() || encoding.has(Feature.ONLY_THREE_SETS)) {
+        if (used.isEmpty() || encoding.has(EncodingFeature.ONLY_THREE_SETS)) {
             return List.of();
         }
         boolean hasSets = clauses.stream()
                 .anyMatch(clause -> Rewriting.functions(clause.matrix()).contains(Sets.CARD));
-        return encoding.has(Feature.FEW_INSTANCES) && hasSets ? List.of(range()) : all().subList(0, 1);
+        return encoding.has(EncodingFeature.FEW_INSTANCES) && hasSets ? List.of(range()) : all().subList(0, 1);
     }
 
     /** The first conjunct of the axiom of positions, which is all that bounds on integers need. */

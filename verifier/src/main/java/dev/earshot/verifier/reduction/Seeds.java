@@ -9,8 +9,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ final class Seeds {
 
     private Seeds() {}
 
-    static List<Clause> of(List<Clause> clauses, Encoding encoding) {
+    static List<Clause> of(List<Clause> clauses, ClauseEncoding encoding) {
         Seeds seeds = new Seeds();
         clauses.forEach(seeds::collect);
         if (seeds.processes.isEmpty()) {
@@ -94,7 +94,7 @@ final class Seeds {
                         && function.role() != Role.SET;
     }
 
-    private void make(Encoding encoding) {
+    private void make(ClauseEncoding encoding) {
         Var p = Var.fresh("p", Sort.PID);
         for (Term process : processes) {
             mark(process);
@@ -107,23 +107,25 @@ final class Seeds {
             if (Triggers.isDefined(function)) {
                 marked("seed", List.of(p), p, atP);
             }
-            if (encoding.has(Feature.FURTHER) && function.role() == Role.OPERATOR && function.result() == Sort.PID) {
+            if (encoding.has(EncodingFeature.FURTHER)
+                    && function.role() == Role.OPERATOR
+                    && function.result() == Sort.PID) {
                 marked("seed", List.of(p), atP, atP);
             }
             // each value multiplies the sets, so the narrow encoding tries only those that the leaf names
-            if (!encoding.has(Feature.FEW_INSTANCES)
+            if (!encoding.has(EncodingFeature.FEW_INSTANCES)
                     && isValue(Terms.apply(function, processes.iterator().next()))
                     && wanted.contains(function.result())) {
-                if (encoding.has(Feature.ALL_VALUES) && function.role() != Role.SKOLEM) {
+                if (encoding.has(EncodingFeature.ALL_VALUES) && function.role() != Role.SKOLEM) {
                     marked("seed", List.of(p), atP, atP);
                 }
                 processes.forEach(process -> values.add(Terms.apply(function, process)));
             }
         }
-        if (encoding.has(Feature.FURTHER)) {
+        if (encoding.has(EncodingFeature.FURTHER)) {
             witnesses.forEach(term -> marked("seed", List.copyOf(term.free()), term, term));
         }
-        if (encoding.has(Feature.BY_SENDERS)) {
+        if (encoding.has(EncodingFeature.BY_SENDERS)) {
             // f and the phase are integers too, but hardly values that anybody counts
             values.removeIf(value -> Rewriting.functions(value).stream().allMatch(it -> it.role() == Role.PARAMETER));
         }

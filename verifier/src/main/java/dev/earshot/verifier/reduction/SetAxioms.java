@@ -18,8 +18,8 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,13 +43,13 @@ final class SetAxioms {
 
     private SetAxioms() {}
 
-    static List<Clause> ofAllSets(Encoding encoding) {
+    static List<Clause> ofAllSets(ClauseEncoding encoding) {
         List<Clause> axioms = new ArrayList<>();
         axioms.add(new Clause("n", List.of(), le(integer(1), n()), List.of()));
         axioms.add(axiom("bound", List.of(S), and(le(integer(0), card(S)), le(card(S), n())), card(S)));
         axioms.add(axiom("elem", List.of(E, S), implies(in(E, S), ge(card(S), integer(1))), in(E, S)));
         List<List<Term>> all = new ArrayList<>(List.of(List.of(in(E, S))));
-        if (encoding.has(Feature.FURTHER)) {
+        if (encoding.has(EncodingFeature.FURTHER)) {
             all.add(List.of(apply(Triggers.seed(Sort.PID), E), card(S)));
         }
         axioms.add(new Clause("co-elem", List.of(E, S), or(in(E, S), lt(card(S), n())), all));
@@ -58,28 +58,29 @@ final class SetAxioms {
         Term outside = witness("outsider", S);
         Clause member = axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S));
         Clause outsider = axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S));
-        if (encoding.has(Feature.BY_SENDERS)) {
+        if (encoding.has(EncodingFeature.BY_SENDERS)) {
             // the last one has an instance for each process, and thresholds do without it
-            int used = encoding.has(Feature.LARGE_SETS) ? 2 : encoding.has(Feature.FEW_INSTANCES) ? 3 : 4;
+            int used =
+                    encoding.has(EncodingFeature.LARGE_SETS) ? 2 : encoding.has(EncodingFeature.FEW_INSTANCES) ? 3 : 4;
             Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(used))
                     .forEach(axiom -> axioms.add(ofCompared(axiom)));
-            if (encoding.has(Feature.SUBGROUPS)) {
+            if (encoding.has(EncodingFeature.SUBGROUPS)) {
                 axioms.add(ofCompared(within()));
             }
             return axioms;
         }
         axioms.addAll(List.of(member, outsider));
-        if (encoding.has(Feature.ONLY_THREE_SETS)) {
+        if (encoding.has(EncodingFeature.ONLY_THREE_SETS)) {
             axioms.addAll(List.of(larger(), union()));
             axioms.addAll(ofThreeSets());
             return axioms;
         }
         axioms.addAll(ofTwoSets());
-        if (encoding.has(Feature.FURTHER)) {
+        if (encoding.has(EncodingFeature.FURTHER)) {
             axioms.addAll(ofTwoSetsAndTheRest());
             axioms.add(twoMore());
         }
-        if (encoding.has(Feature.THREE_SETS)) {
+        if (encoding.has(EncodingFeature.THREE_SETS)) {
             axioms.addAll(ofThreeSets());
         }
         return axioms;

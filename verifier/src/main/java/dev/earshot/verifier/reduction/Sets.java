@@ -12,14 +12,14 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.kernel.Kernel;
-import dev.earshot.verifier.reduction.derivation.Trail;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
-import dev.earshot.verifier.reduction.quorums.Quorums;
-import dev.earshot.verifier.reduction.quorums.Rule;
-import dev.earshot.verifier.reduction.quorums.Sparse;
-import dev.earshot.verifier.reduction.senders.Bound;
-import dev.earshot.verifier.reduction.senders.Senders;
+import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.reduction.quorums.QuorumAxioms;
+import dev.earshot.verifier.reduction.quorums.SparseQuorumAxioms;
+import dev.earshot.verifier.reduction.quorums.TriggeredAxiom;
+import dev.earshot.verifier.reduction.senders.CardinalityConjecture;
+import dev.earshot.verifier.reduction.senders.SenderCountBounds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ final class Sets {
     /** On how many truth values that are the same for all members a count is split. */
     private static final int CASES = 3;
 
-    private final Encoding encoding;
+    private final ClauseEncoding encoding;
     private final Template.Holes holes = new Template.Holes();
     private final Map<Term, Function> sets = new LinkedHashMap<>();
     /** By skeleton, its set, with the holes for arguments. */
@@ -58,19 +58,19 @@ final class Sets {
     private final Set<List<Object>> few = new HashSet<>();
 
     /** The bounds without parameters that were stated. */
-    private final Set<Bound> stated = new HashSet<>();
+    private final Set<CardinalityConjecture> stated = new HashSet<>();
 
-    private final Senders senders;
-    private final Trail trail;
+    private final SenderCountBounds senders;
+    private final DerivationTrail trail;
 
     /** Positive while the sets of a bound are made. */
     private int derived;
 
-    Sets(Encoding encoding, Senders senders) {
-        this(encoding, senders, new Trail());
+    Sets(ClauseEncoding encoding, SenderCountBounds senders) {
+        this(encoding, senders, new DerivationTrail());
     }
 
-    Sets(Encoding encoding, Senders senders, Trail trail) {
+    Sets(ClauseEncoding encoding, SenderCountBounds senders, DerivationTrail trail) {
         this.encoding = encoding;
         this.senders = senders;
         this.trail = trail;
@@ -95,7 +95,7 @@ final class Sets {
                 known = counted(
                         withoutCounts(bind.body(), done),
                         bind.variable(),
-                        encoding.has(Feature.BY_QUORUMS) ? CASES : 0);
+                        encoding.has(EncodingFeature.BY_QUORUMS) ? CASES : 0);
                 trail.counted(bind, known);
             } else {
                 known = term;
@@ -185,7 +185,7 @@ final class Sets {
      */
     Set<Var> makers(Term matrix) {
         Set<Var> makers = new LinkedHashSet<>();
-        if (!encoding.has(Feature.PARTS)) {
+        if (!encoding.has(EncodingFeature.PARTS)) {
             Rewriting.visit(matrix, part -> {
                 if (part instanceof Apply apply && apply.is(CARD)) {
                     apply.free().stream().filter(it -> it.sort() == Sort.PID).forEach(makers::add);
@@ -209,32 +209,32 @@ final class Sets {
         return all;
     }
 
-    /** What {@link Feature#BY_QUORUMS} knows of sets in the place of {@link #axioms}, for a proof about these formulas. */
+    /** What {@link EncodingFeature#BY_QUORUMS} knows of sets in the place of {@link #axioms}, for a proof about these formulas. */
     List<Clause> quorums(List<Term> formulas) {
         Term lies = senders.lies(holes.element, formulas);
         Term liars = set(lies, holes.element);
-        Quorums quorums = new Quorums(CARD, IN, liars);
+        QuorumAxioms quorums = new QuorumAxioms(CARD, IN, liars);
         quorums.define(trail);
-        List<Rule> rules =
-                new ArrayList<>(encoding.has(Feature.FEW_PAIRS) ? sparse(new Sparse(quorums)) : quorums.axioms());
-        if (encoding.has(Feature.BOTH_SIDES)) {
+        List<TriggeredAxiom> rules = new ArrayList<>(
+                encoding.has(EncodingFeature.FEW_PAIRS) ? sparse(new SparseQuorumAxioms(quorums)) : quorums.axioms());
+        if (encoding.has(EncodingFeature.BOTH_SIDES)) {
             rules.addAll(quorums.ofBothSides());
         }
-        if (encoding.has(Feature.FIRST_POSITIONS)) {
+        if (encoding.has(EncodingFeature.FIRST_POSITIONS)) {
             RingAxioms.ofFirst(Terms.apply(CARD, liars), holes.element, lies)
-                    .ifPresent(size -> rules.add(new Rule("first positions", size, List.of())));
+                    .ifPresent(size -> rules.add(new TriggeredAxiom("first positions", size, List.of())));
         }
-        made.forEach((skeleton, part) -> Senders.heard(skeleton, holes.element)
+        made.forEach((skeleton, part) -> SenderCountBounds.heard(skeleton, holes.element)
                 .filter(heard -> !heard.equals(skeleton))
                 .ifPresent(heard -> {
-                    if (!encoding.has(Feature.FEW_PAIRS)
+                    if (!encoding.has(EncodingFeature.FEW_PAIRS)
                             && ((Apply) heard).argument(0) instanceof Var receiver
                             && part.free().contains(receiver)) {
                         rules.add(quorums.forOtherReceivers(part, receiver));
                     }
                     mailbox(heard).ifPresent(whole -> rules.add(quorums.inMailbox(part, whole)));
                     senders.guarded(skeleton, holes.element)
-                            .filter(whole -> encoding.has(Feature.GUARDS) && !whole.equals(skeleton))
+                            .filter(whole -> encoding.has(EncodingFeature.GUARDS) && !whole.equals(skeleton))
                             .flatMap(this::mailbox)
                             .ifPresent(whole -> rules.add(quorums.inMailbox(part, whole)));
                 }));
@@ -250,10 +250,10 @@ final class Sets {
                 : Optional.empty();
     }
 
-    private List<Rule> sparse(Sparse sparse) {
-        List<Rule> rules = new ArrayList<>(sparse.axioms());
+    private List<TriggeredAxiom> sparse(SparseQuorumAxioms sparse) {
+        List<TriggeredAxiom> rules = new ArrayList<>(sparse.axioms());
         made.forEach((skeleton, set) -> {
-            Optional<Term> heard = Senders.heard(skeleton, holes.element);
+            Optional<Term> heard = SenderCountBounds.heard(skeleton, holes.element);
             if (heard.isEmpty()) {
                 rules.add(sparse.ofSenders(set));
             }
@@ -292,7 +292,7 @@ final class Sets {
         Set<List<Term>> patterns = new LinkedHashSet<>();
         patterns.add(List.of(in));
         Rewriting.visit(skeleton, part -> {
-            if (!encoding.has(Feature.BY_QUORUMS)
+            if (!encoding.has(EncodingFeature.BY_QUORUMS)
                     && part instanceof Apply apply
                     && apply.free().contains(holes.element)
                     && Triggers.isPattern(apply)) {
@@ -307,10 +307,10 @@ final class Sets {
             RingAxioms.ofSize(Terms.apply(CARD, made), holes.element, skeleton, parameters.get(0))
                     .ifPresent(bound -> fact(made, parameters, bound));
         }
-        if (encoding.has(Feature.PARTS)) {
+        if (encoding.has(EncodingFeature.PARTS)) {
             structure(made, parameters, skeleton);
         }
-        if (encoding.has(Feature.BY_SENDERS)) {
+        if (encoding.has(EncodingFeature.BY_SENDERS)) {
             bySenders(made, parameters, skeleton);
         }
     }
@@ -318,26 +318,26 @@ final class Sets {
     /** Relates the set to a few others that are chosen for it, or marks it to be compared with all marked sets. */
     private void bySenders(Term made, List<Var> parameters, Term skeleton) {
         Term before = Rewriting.replace(skeleton, (function, at) -> Terms.apply(Triggers.before(function), at));
-        if (encoding.has(Feature.FEW_INSTANCES) && before != skeleton) {
-            Term earlier = encoding.has(Feature.GUARDS) ? senders.known(before) : before;
-            bound(made, parameters, new Bound(List.of(earlier), List.of(skeleton)));
-            if (!encoding.has(Feature.LARGE_SETS)) {
-                bound(made, parameters, new Bound(List.of(skeleton), List.of(earlier)));
+        if (encoding.has(EncodingFeature.FEW_INSTANCES) && before != skeleton) {
+            Term earlier = encoding.has(EncodingFeature.GUARDS) ? senders.known(before) : before;
+            bound(made, parameters, new CardinalityConjecture(List.of(earlier), List.of(skeleton)));
+            if (!encoding.has(EncodingFeature.LARGE_SETS)) {
+                bound(made, parameters, new CardinalityConjecture(List.of(skeleton), List.of(earlier)));
             }
-        } else if (Senders.heard(skeleton, holes.element).isEmpty()) {
+        } else if (SenderCountBounds.heard(skeleton, holes.element).isEmpty()) {
             fact(made, parameters, SetAxioms.isCompared(made));
             if (derived == 0) {
-                Senders.cases(skeleton).forEach(bound -> bound(made, parameters, bound));
+                SenderCountBounds.cases(skeleton).forEach(bound -> bound(made, parameters, bound));
             }
         }
-        List<Bound> bounds = encoding.has(Feature.GUARDS)
+        List<CardinalityConjecture> bounds = encoding.has(EncodingFeature.GUARDS)
                 ? senders.guardedBounds(skeleton, holes.element)
                 : senders.bounds(skeleton, holes.element);
         bounds.forEach(bound -> bound(made, parameters, bound));
     }
 
     /** The bound holds, or a process is an exception. A function of its own gives that process for all parameters. */
-    private void bound(Term made, List<Var> parameters, Bound bound) {
+    private void bound(Term made, List<Var> parameters, CardinalityConjecture bound) {
         derived++;
         Term holds = bound.holds(this::size);
         derived--;

@@ -18,10 +18,10 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.reduction.distinct.Lemmas;
 import dev.earshot.verifier.reduction.distinct.ValueCounts;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
-import dev.earshot.verifier.reduction.quorums.Picks;
-import dev.earshot.verifier.reduction.senders.Senders;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.reduction.quorums.ExistentialToChoice;
+import dev.earshot.verifier.reduction.senders.SenderCountBounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,12 +53,12 @@ public final class Splitting {
 
     private final String name;
     private final ValueCounts valueCounts;
-    private final Senders senders;
+    private final SenderCountBounds senders;
     private final boolean hasCases;
     private final TermMemo<Double> parts = new TermMemo<>();
     private int constants;
 
-    private Splitting(String name, ValueCounts valueCounts, Senders senders, boolean hasCases) {
+    private Splitting(String name, ValueCounts valueCounts, SenderCountBounds senders, boolean hasCases) {
         this.hasCases = hasCases;
         this.senders = senders;
         this.name = name;
@@ -84,8 +84,8 @@ public final class Splitting {
             hypotheses.add(new Labelled(hypothesis.label(), naming.named(hypothesis.formula())));
         }
         Term goal = naming.named(inlined.goal().formula());
-        Senders senders =
-                new Senders(inlined.hypotheses().stream().map(Labelled::formula).toList(), naming::named);
+        SenderCountBounds senders = new SenderCountBounds(
+                inlined.hypotheses().stream().map(Labelled::formula).toList(), naming::named);
         hypotheses.addAll(naming.definitions());
         Splitting splitting = new Splitting(plain.name(), valueCounts, senders, hasCases);
         ProofContext start = new ProofContext(List.of(), List.of(), DEPTH);
@@ -97,8 +97,10 @@ public final class Splitting {
 
     /** The plain sequent in the form that the encoding is to take apart. */
     @SuppressWarnings("exports")
-    public static Sequent prepared(Sequent plain, Encoding encoding) {
-        return encoding.has(Feature.BY_QUORUMS) ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
+    public static Sequent prepared(Sequent plain, ClauseEncoding encoding) {
+        return encoding.has(EncodingFeature.BY_QUORUMS)
+                ? ExistentialToChoice.inserted(plain, new Naming.Alpha()::canonical)
+                : plain;
     }
 
     /** An equivalent sequent, in which positions tell whether a process is the first one, or the neighbour of another. */

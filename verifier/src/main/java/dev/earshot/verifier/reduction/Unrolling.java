@@ -8,8 +8,6 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.formula.structure.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

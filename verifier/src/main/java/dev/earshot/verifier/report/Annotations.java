@@ -1,11 +1,11 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.report.Causes.Consequence;
+import dev.earshot.verifier.report.RootCauses.Consequence;
 import java.util.List;
 
 /**
@@ -25,21 +25,21 @@ final class Annotations {
                             reports.sources().shown(refusal.where(), report),
                             report.protocol() + " cannot be read",
                             TextReport.refused(refusal))));
-            if (Accounting.claimsNothing(report)) {
+            if (ClaimAccounting.claimsNothing(report)) {
                 Place place = new Place(report.className(), "", 0);
                 lines.append(command(
                         "error",
                         reports.sources(),
                         reports.sources().shown(place, report),
                         report.protocol() + " claims nothing",
-                        Accounting.nothingClaimed(report)));
+                        ClaimAccounting.nothingClaimed(report)));
             }
-            Causes causes = Causes.of(report);
+            RootCauses causes = RootCauses.of(report);
             for (ClaimReport claim : causes.causes()) {
                 lines.append(command(
                         level(VerdictKind.of(claim.verdict())),
                         reports.sources(),
-                        reports.sources().shown(Causes.where(claim), report),
+                        reports.sources().shown(RootCauses.where(claim), report),
                         report.protocol() + "." + claim.name() + ": "
                                 + claim.verdict().strength(),
                         causes.explanation(claim, reports.replays())));
@@ -49,11 +49,11 @@ final class Annotations {
                 lines.append(command(
                         "notice",
                         reports.sources(),
-                        reports.sources().shown(Causes.where(cause), report),
+                        reports.sources().shown(RootCauses.where(cause), report),
                         report.protocol() + ": not proved because of \"" + cause.name() + "\"",
                         Explanation.line(group)));
             }
-            for (Liveness.Warning warning : Liveness.warningsOf(report)) {
+            for (LivenessRequirements.Warning warning : LivenessRequirements.warningsOf(report)) {
                 lines.append(command(
                         "warning",
                         reports.sources(),

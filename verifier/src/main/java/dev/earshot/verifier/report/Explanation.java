@@ -9,7 +9,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.LauncherScript;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -140,9 +140,9 @@ final class Explanation {
     }
 
     /** The claims of a group, as in {@code 9 claims: "a", "b", "c" and 6 more}; properties first. */
-    static String names(List<Causes.Consequence> group) {
+    static String names(List<RootCauses.Consequence> group) {
         String named = group.stream()
-                .map(Causes.Consequence::claim)
+                .map(RootCauses.Consequence::claim)
                 .sorted(Comparator.comparing(Explanation::isAuxiliary))
                 .limit(NAMED)
                 .map(claim -> "\"" + claim.name() + "\"")
@@ -157,7 +157,7 @@ final class Explanation {
     }
 
     /** A group of consequences in one line. */
-    static String line(List<Causes.Consequence> group) {
+    static String line(List<RootCauses.Consequence> group) {
         Verdict verdict = group.get(0).claim().verdict();
         String like = verdict instanceof Verdict.Given
                 ? ""
@@ -169,7 +169,7 @@ final class Explanation {
         return new Finding(
                 report.protocol() + "." + claim.name(),
                 claim.name(),
-                Causes.where(claim),
+                RootCauses.where(claim),
                 claim.verdict(),
                 replays.command(claim.verdict()),
                 dependents(report, claim),
@@ -224,7 +224,7 @@ final class Explanation {
                     Columns.count(finding.dependents(), "claim") + (finding.dependents() == 1 ? " rests" : " rest")
                             + " on this");
         }
-        finding.replay().ifPresent(command -> text.append(Launcher.showing(command)));
+        finding.replay().ifPresent(command -> text.append(LauncherScript.showing(command)));
         return text.toString();
     }
 

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -17,14 +17,14 @@ final class HtmlProtocol {
     private final Report report;
     private final Replays replays;
     private final String anchor;
-    private final Causes causes;
+    private final RootCauses causes;
 
     HtmlProtocol(Markup page, Report report, Replays replays, String anchor) {
         this.page = page;
         this.report = report;
         this.replays = replays;
         this.anchor = anchor;
-        this.causes = Causes.of(report);
+        this.causes = RootCauses.of(report);
     }
 
     void write() {
@@ -40,7 +40,7 @@ final class HtmlProtocol {
         page.close().line();
         refusals();
         causes.causes().forEach(this::findings);
-        Liveness.warningsOf(report).forEach(this::warning);
+        LivenessRequirements.warningsOf(report).forEach(this::warning);
         if (!report.claims().isEmpty()) {
             claims();
         }
@@ -70,8 +70,8 @@ final class HtmlProtocol {
     }
 
     private void refusals() {
-        if (Accounting.claimsNothing(report)) {
-            page.element("p", Accounting.nothingClaimed(report), "class", "finding refuted")
+        if (ClaimAccounting.claimsNothing(report)) {
+            page.element("p", ClaimAccounting.nothingClaimed(report), "class", "finding refuted")
                     .line();
         }
         if (!report.refusals().isEmpty()) {
@@ -85,7 +85,7 @@ final class HtmlProtocol {
         }
     }
 
-    private void warning(Liveness.Warning warning) {
+    private void warning(LivenessRequirements.Warning warning) {
         String css = HtmlReport.css(VerdictKind.UNKNOWN);
         page.open("article", "class", "finding " + css).line();
         page.open("h3").element("span", "Warning", "class", "badge " + css);
@@ -111,7 +111,7 @@ final class HtmlProtocol {
 
     private void row(ClaimReport claim) {
         VerdictKind outcome = VerdictKind.of(claim.verdict());
-        Optional<Causes.Consequence> consequence = causes.consequence(claim);
+        Optional<RootCauses.Consequence> consequence = causes.consequence(claim);
         page.open("tr").open("td").element("span", outcome.title(), "class", "badge " + HtmlReport.css(outcome));
         page.element("span", HtmlReport.reach(claim.verdict()), "class", "where")
                 .close();
@@ -119,7 +119,7 @@ final class HtmlProtocol {
         if (outcome.isGood()) {
             page.element("span", claim.name(), "class", "name");
         } else {
-            String cause = anchor(consequence.map(Causes.Consequence::cause).orElse(claim));
+            String cause = anchor(consequence.map(RootCauses.Consequence::cause).orElse(claim));
             page.element("a", claim.name(), "class", "name", "href", "#" + cause);
         }
         page.element("span", claim.kind() + " · " + claim.where(), "class", "where");
@@ -127,7 +127,7 @@ final class HtmlProtocol {
         if (!limits.isEmpty()) {
             page.element("span", limits, "class", "condition");
         }
-        Liveness.of(report, claim).stream()
+        LivenessRequirements.of(report, claim).stream()
                 .flatMap(liveness -> liveness.remarks().stream())
                 .forEach(remark -> page.element("span", remark, "class", "condition"));
         consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
@@ -51,7 +51,7 @@ final class HtmlReport {
                 reports.all().stream().filter(report -> report.exitCode() == 0).count();
         int all = reports.all().size();
         String name = reports.all().get(0).protocol();
-        if (all == 1 && Accounting.claimsNothing(reports.all().get(0))) {
+        if (all == 1 && ClaimAccounting.claimsNothing(reports.all().get(0))) {
             return name + " claims nothing";
         }
         if (all == 1) {
@@ -135,7 +135,7 @@ final class HtmlReport {
             page.element("a", report.protocol(), "href", "#" + anchor(i));
             page.element("span", holds ? " (holds)" : " (does not hold)", "class", "unseen")
                     .close();
-            boolean hasNoVerdicts = !report.refusals().isEmpty() || Accounting.claimsNothing(report);
+            boolean hasNoVerdicts = !report.refusals().isEmpty() || ClaimAccounting.claimsNothing(report);
             if (hasNoVerdicts) {
                 String why = report.refusals().isEmpty() ? "claims nothing" : "cannot be read";
                 page.element("td", why, "colspan", "" + shown.size(), "class", "verdict refuted");

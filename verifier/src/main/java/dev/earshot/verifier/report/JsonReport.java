@@ -9,10 +9,10 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.values.Parts;
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.specs.types.ValueKind;
+import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -67,28 +67,30 @@ final class JsonReport {
             return refused.put("text", refusal.text());
         }));
         node.set("claims", JsonTrees.array(report.claims(), claim -> claim(report, claim, reports)));
-        node.set("account", JsonTrees.array(Accounting.of(report).entries(), entry -> {
+        node.set("account", JsonTrees.array(ClaimAccounting.of(report).entries(), entry -> {
             ObjectNode fields = JsonTrees.object();
             entry.data().forEach(fields::put);
             return fields;
         }));
-        if (Accounting.claimsNothing(report)) {
-            node.put("nothingClaimed", Accounting.nothingClaimed(report));
+        if (ClaimAccounting.claimsNothing(report)) {
+            node.put("nothingClaimed", ClaimAccounting.nothingClaimed(report));
         }
         if (!report.inferred().isEmpty()) {
             node.set("inferred", JsonTrees.array(report.inferred(), JsonTrees::string));
         }
         node.set("notes", JsonTrees.array(report.notes(), JsonTrees::string));
-        List<Liveness> liveness = Accounting.liveness(report);
+        List<LivenessRequirements> liveness = ClaimAccounting.liveness(report);
         if (!liveness.isEmpty()) {
             node.set("progress", JsonTrees.array(liveness, JsonReport::progress));
-            node.set("warnings", JsonTrees.array(Liveness.warningsOf(report), it -> warning(it, reports.sources())));
+            node.set(
+                    "warnings",
+                    JsonTrees.array(LivenessRequirements.warningsOf(report), it -> warning(it, reports.sources())));
         }
         report.secondOpinion().ifPresent(opinion -> node.set("secondOpinion", secondOpinion(opinion)));
         return node;
     }
 
-    private static ObjectNode progress(Liveness liveness) {
+    private static ObjectNode progress(LivenessRequirements liveness) {
         ObjectNode node = JsonTrees.object().put("claim", liveness.claim());
         liveness.crashes().ifPresent(crashes -> node.put("crashes", crashes));
         node.set("conditions", JsonTrees.array(liveness.conditions(), JsonTrees::string));
@@ -97,7 +99,7 @@ final class JsonReport {
         return node.set("unchecked", JsonTrees.array(liveness.unchecked(), JsonTrees::string));
     }
 
-    private static ObjectNode warning(Liveness.Warning warning, Sources sources) {
+    private static ObjectNode warning(LivenessRequirements.Warning warning, Sources sources) {
         ObjectNode node = JsonTrees.object().put("claim", warning.claim()).put("round", warning.round());
         node.set("where", place(warning.where(), sources));
         return node.put("n", warning.n()).put("text", warning.text());
@@ -160,7 +162,7 @@ final class JsonReport {
         node.put("kind", claim.kind());
         node.set("where", place(claim.where(), reports.sources()));
         node.put("holdsIf", claim.holdsIf());
-        node.put("limitedTo", Accounting.rounds(report, claim));
+        node.put("limitedTo", ClaimAccounting.rounds(report, claim));
         node.set(
                 "scope",
                 JsonTrees.array(
@@ -329,8 +331,8 @@ final class JsonReport {
         if (value == null) {
             return JsonTrees.NULL;
         }
-        if (value instanceof Optional<?> || Kind.of(value.getClass()) == Kind.OPTIONAL_NUMBER) {
-            return value(Stream.of(Parts.of(value)).findAny().orElse(null));
+        if (value instanceof Optional<?> || ValueKind.of(value.getClass()) == ValueKind.OPTIONAL_NUMBER) {
+            return value(Stream.of(CompositeValues.of(value)).findAny().orElse(null));
         }
         if (value instanceof Boolean bool) {
             return JsonTrees.bool(bool);

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.report.TestSuite.Case;
@@ -29,7 +29,7 @@ final class JunitReport {
     private static TestSuite suite(Report report, Replays replays) {
         List<Case> cases = new ArrayList<>();
         unread(report).ifPresent(cases::add);
-        Causes causes = Causes.of(report);
+        RootCauses causes = RootCauses.of(report);
         causes.claims().forEach(claim -> cases.add(test(report, causes, claim, replays)));
         return new TestSuite(report.className(), report.time(), report.environment(), cases);
     }
@@ -41,8 +41,8 @@ final class JunitReport {
             String first = all.lines().findFirst().orElse("");
             return Optional.of(error("the code can be read", new Problem(Kind.ERROR, "refused", first, all)));
         }
-        if (Accounting.claimsNothing(report)) {
-            String text = Accounting.nothingClaimed(report);
+        if (ClaimAccounting.claimsNothing(report)) {
+            String text = ClaimAccounting.nothingClaimed(report);
             return Optional.of(error("something is claimed", new Problem(Kind.ERROR, "nothing_claimed", text, text)));
         }
         return Optional.empty();
@@ -52,9 +52,9 @@ final class JunitReport {
         return new Case(name, Duration.ZERO, Optional.of(problem), "");
     }
 
-    private static Problem problem(Report report, Causes causes, ClaimReport claim, Replays replays) {
+    private static Problem problem(Report report, RootCauses causes, ClaimReport claim, Replays replays) {
         VerdictKind outcome = VerdictKind.of(claim.verdict());
-        String message = claim.verdict().strength() + " (" + Causes.where(claim) + ")";
+        String message = claim.verdict().strength() + " (" + RootCauses.where(claim) + ")";
         return causes.consequence(claim)
                 .map(consequence -> new Problem(Kind.SKIPPED, outcome.id(), message, consequence.reason()))
                 .orElseGet(() -> new Problem(
@@ -64,14 +64,14 @@ final class JunitReport {
                         Explanation.of(report, claim, replays)));
     }
 
-    private static Case test(Report report, Causes causes, ClaimReport claim, Replays replays) {
+    private static Case test(Report report, RootCauses causes, ClaimReport claim, Replays replays) {
         Optional<Problem> problem =
                 claim.verdict().isGood() ? Optional.empty() : Optional.of(problem(report, causes, claim, replays));
         String limits = TextReport.limits(report, claim);
         String conditions = limits.isEmpty() ? "" : ", " + limits;
         String output = claim.verdict().strength() + "   " + claim.kind() + "   " + claim.where() + conditions + "\n"
                 + TextReport.obligations(claim) + "\n"
-                + Liveness.of(report, claim)
+                + LivenessRequirements.of(report, claim)
                         .map(it -> String.join("\n", it.lines()) + "\n")
                         .orElse("");
         return new Case(claim.name(), TextReport.time(claim), problem, output);

@@ -4,7 +4,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.diagram.RunPage;
 import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.diagram.Window;
+import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
 import java.util.Locale;
@@ -141,7 +141,7 @@ public final class Page {
                 .line();
         RunView run = RunView.withTruths(trace, rounds);
         int shown = Math.max(1, MOST_BOXES / run.n());
-        page.raw(RunPage.fragment(run, new Window(run.last() - shown, run.last(), PidSet.all(run.n())), id));
+        page.raw(RunPage.fragment(run, new StepRange(run.last() - shown, run.last(), PidSet.all(run.n())), id));
     }
 
     /** Adds a graph of states and transitions, in which a state can be selected and inspected. */

@@ -4,15 +4,15 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.RoundReport;
-import dev.earshot.verifier.report.Causes.Consequence;
 import dev.earshot.verifier.report.JsonTrees.JsonNode;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
+import dev.earshot.verifier.report.RootCauses.Consequence;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -50,7 +50,7 @@ final class SarifReport {
         SarifReport sarif = new SarifReport(reports);
         for (Report report : reports.worstFirst()) {
             sarif.add(report);
-            Accounting.liveness(report).forEach(liveness -> sarif.add(report, liveness));
+            ClaimAccounting.liveness(report).forEach(liveness -> sarif.add(report, liveness));
         }
         ObjectNode root = JsonTrees.object().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = root.putArray("runs").addObject();
@@ -87,7 +87,7 @@ final class SarifReport {
                     location(report, refusal.where(), null));
             fingerprint(result, report.className(), text);
         });
-        if (Accounting.claimsNothing(report)) {
+        if (ClaimAccounting.claimsNothing(report)) {
             ObjectNode result = result(
                     rule(
                             "refused",
@@ -96,12 +96,12 @@ final class SarifReport {
                             "A protocol that claims nothing",
                             "nothing was verified",
                             "Nest a Specification in the class, and state its claims there."),
-                    Accounting.nothingClaimed(report),
+                    ClaimAccounting.nothingClaimed(report),
                     "error",
                     location(report, new Place(report.className(), "", 0), null));
             fingerprint(result, report.className(), "");
         }
-        Causes causes = Causes.of(report);
+        RootCauses causes = RootCauses.of(report);
         causes.causes().forEach(claim -> add(report, claim));
         causes.groups().forEach(group -> add(report, group));
         report.claims().stream()
@@ -113,9 +113,9 @@ final class SarifReport {
         report.notes().forEach(line -> note(report, line));
     }
 
-    private void add(Report report, Liveness liveness) {
+    private void add(Report report, LivenessRequirements liveness) {
         liveness.remarks().forEach(line -> note(report, line));
-        for (Liveness.Warning warning : liveness.warnings()) {
+        for (LivenessRequirements.Warning warning : liveness.warnings()) {
             ObjectNode result = result(
                     rule(
                             "early",
@@ -151,7 +151,7 @@ final class SarifReport {
                         help(outcome)),
                 Explanation.of(report, claim, replays).stripTrailing(),
                 level,
-                location(report, Causes.where(claim), null));
+                location(report, RootCauses.where(claim), null));
         fingerprint(result, report.className(), claim.name());
         if (!report.rounds().isEmpty()) {
             result.set(
@@ -179,7 +179,7 @@ final class SarifReport {
                         "Mend the claim at this line first."),
                 report.protocol() + ": " + Explanation.line(group),
                 "note",
-                location(report, Causes.where(cause), null));
+                location(report, RootCauses.where(cause), null));
         fingerprint(
                 result,
                 report.className(),
@@ -281,7 +281,7 @@ final class SarifReport {
         String falsePart = trace.violation()
                 .map(violation -> ": " + Explanation.falsePart(claim.name(), violation))
                 .orElse("");
-        steps.add(step(report, Causes.where(claim), claim.name() + " is false" + falsePart));
+        steps.add(step(report, RootCauses.where(claim), claim.name() + " is false" + falsePart));
         VerdictKind.parts(claim.verdict())
                 .forEach(part -> steps.add(step(report, part.where(), Explanation.part(part))));
         ObjectNode threadFlow =

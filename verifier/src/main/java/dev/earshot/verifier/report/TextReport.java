@@ -1,8 +1,8 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.account.Outcome;
-import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Liveness;
+import dev.earshot.specs.account.OverallOutcome;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -37,7 +37,7 @@ final class TextReport {
     }
 
     private static String summary(Report report, Replays replays) {
-        Causes causes = Causes.of(report);
+        RootCauses causes = RootCauses.of(report);
         StringBuilder text = opening(report);
         if (!causes.causes().isEmpty()) {
             text.append(causes.explanations(replays)).append('\n');
@@ -58,7 +58,7 @@ final class TextReport {
      * A line for each claim, and one for each group of consequences. A premise that no specification states is a long
      * clause and the same for many claims, so it is a footnote.
      */
-    private static List<String> verdicts(Report report, Causes causes) {
+    private static List<String> verdicts(Report report, RootCauses causes) {
         List<String> footnotes = new ArrayList<>();
         Columns columns = new Columns().limiting(2, NAME_WIDTH);
         for (ClaimReport claim : causes.claims()) {
@@ -110,13 +110,13 @@ final class TextReport {
             return report.protocol() + " cannot be read: "
                     + refused(report.refusals().get(0)).lines().findFirst().orElse("");
         }
-        if (Accounting.of(report).outcome() == Outcome.NOTHING_CLAIMED) {
+        if (ClaimAccounting.of(report).outcome() == OverallOutcome.NOTHING_CLAIMED) {
             return report.protocol() + " has no claims";
         }
-        Causes causes = Causes.of(report);
+        RootCauses causes = RootCauses.of(report);
         ClaimReport cause = causes.causes().get(0);
         int others = causes.causes().size() + causes.consequences().size() - 1;
-        return report.protocol() + "." + cause.name() + " (" + Causes.where(cause) + ") is "
+        return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
                 + cause.verdict().strength()
                 + (others == 0
                         ? ""
@@ -133,8 +133,8 @@ final class TextReport {
         StringBuilder text = new StringBuilder(title(report)).append("\n\n");
         if (!report.refusals().isEmpty()) {
             report.refusals().forEach(refusal -> text.append(refused(refusal)).append('\n'));
-        } else if (Accounting.claimsNothing(report)) {
-            text.append(Accounting.nothingClaimed(report))
+        } else if (ClaimAccounting.claimsNothing(report)) {
+            text.append(ClaimAccounting.nothingClaimed(report))
                     .append(report.claims().isEmpty() ? "\n" : "\n\n");
         }
         return text;
@@ -143,7 +143,7 @@ final class TextReport {
     private static String protocol(Report report, Replays replays) {
         StringBuilder text = opening(report);
         claims(report).forEach(line -> text.append(line).append('\n'));
-        for (ClaimReport claim : Causes.of(report).claims()) {
+        for (ClaimReport claim : RootCauses.of(report).claims()) {
             String explanation = Explanation.of(report, claim, replays);
             if (!explanation.isEmpty() && !(claim.verdict() instanceof Verdict.Given)) {
                 text.append('\n').append(explanation);
@@ -153,7 +153,7 @@ final class TextReport {
     }
 
     private static String closing(StringBuilder text, Report report, List<String> notes) {
-        List<Liveness> liveness = Accounting.liveness(report);
+        List<LivenessRequirements> liveness = ClaimAccounting.liveness(report);
         if (!liveness.isEmpty()) {
             text.append('\n');
             liveness.forEach(
@@ -238,7 +238,7 @@ final class TextReport {
     }
 
     private static String limits(Report report, ClaimReport claim, String premises) {
-        String rounds = Accounting.rounds(report, claim);
+        String rounds = ClaimAccounting.rounds(report, claim);
         return premises.isEmpty() ? rounds : rounds + (rounds.isEmpty() ? "if " : ", if ") + premises;
     }
 

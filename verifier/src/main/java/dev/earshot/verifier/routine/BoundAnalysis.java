@@ -3,9 +3,9 @@ package dev.earshot.verifier.routine;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.obligation.Cell;
-import dev.earshot.verifier.routine.Estimate.Origin;
-import dev.earshot.verifier.routine.Estimator.Policy;
+import dev.earshot.verifier.obligation.StateCell;
+import dev.earshot.verifier.routine.UpperBound.Origin;
+import dev.earshot.verifier.routine.UpperBoundEstimator.Policy;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
@@ -36,66 +36,68 @@ final class BoundAnalysis {
     /** What {@code init} or a round makes of a cell, and when the cell then exists. */
     private record Written(Term value, Term exists) {}
 
-    private final Arithmetic arithmetic;
+    private final IntegerFacts arithmetic;
     private final Policy policy;
     private final int rounds;
-    private final Map<Side, Cell> cells = new LinkedHashMap<>();
+    private final Map<IntegerRangeEnd, StateCell> cells = new LinkedHashMap<>();
     /** For {@code init}, then for each round. */
     private final List<Map<Function, Written>> written = new ArrayList<>();
 
     /** By round; a side is absent where its cell does not exist. */
-    private final List<Map<Side, Estimate>> bounds = new ArrayList<>();
+    private final List<Map<IntegerRangeEnd, UpperBound>> bounds = new ArrayList<>();
 
-    private final Map<Side, BigInteger> rates = new HashMap<>();
-    private final Map<Side, Integer> widenings = new HashMap<>();
+    private final Map<IntegerRangeEnd, BigInteger> rates = new HashMap<>();
+    private final Map<IntegerRangeEnd, Integer> widenings = new HashMap<>();
     /** Those that grow by n or a parameter. The product with the phase is not linear, so the limits take their place. */
-    private final Set<Side> coarse = new HashSet<>();
+    private final Set<IntegerRangeEnd> coarse = new HashSet<>();
     /** Those of which only the type is known. */
-    private final Set<Side> givenUp = new HashSet<>();
+    private final Set<IntegerRangeEnd> givenUp = new HashSet<>();
 
     /** Those that are taken to stay in the range of the initial values, with that bound. */
-    private final Map<Side, Affine> confined = new HashMap<>();
+    private final Map<IntegerRangeEnd, AffineForm> confined = new HashMap<>();
 
     /** @param integers cells of the state, with all that their values depend on */
-    BoundAnalysis(Arithmetic arithmetic, Policy policy, List<Cell> integers) {
+    BoundAnalysis(IntegerFacts arithmetic, Policy policy, List<StateCell> integers) {
         RoundSystem system = arithmetic.system();
         this.arithmetic = arithmetic;
         this.policy = policy;
         this.rounds = system.rounds().size();
-        for (Cell cell : integers) {
-            cells.put(new Side(cell.function(), -1), cell);
-            cells.put(new Side(cell.function(), 1), cell);
+        for (StateCell cell : integers) {
+            cells.put(new IntegerRangeEnd(cell.function(), -1), cell);
+            cells.put(new IntegerRangeEnd(cell.function(), 1), cell);
         }
         written.add(writes(integers, system.initial().updates()));
         system.rounds().forEach(round -> written.add(writes(integers, round.updates())));
         int phases = LEAST_PHASES + Math.min(integers.size(), LONGEST_CHAIN);
-        for (Map<Side, Affine> rising = run(phases); !givenUp.containsAll(rising.keySet()); rising = run(phases)) {
+        for (Map<IntegerRangeEnd, AffineForm> rising = run(phases);
+                !givenUp.containsAll(rising.keySet());
+                rising = run(phases)) {
             rising.forEach(policy == Policy.CONFINED ? (side, rise) -> confine(side) : this::widen);
         }
     }
 
-    private static Map<Function, Written> writes(List<Cell> integers, List<Layout.Update> updates) {
+    private static Map<Function, Written> writes(List<StateCell> integers, List<Layout.Update> updates) {
         Map<Function, Written> written = new HashMap<>();
-        for (Cell cell : integers) {
+        for (StateCell cell : integers) {
             written.put(
                     cell.function(),
                     new Written(
-                            Flow.updated(cell.term(), updates, Tense.NOW),
-                            Flow.updated(cell.guard(), updates, Tense.NOW)));
+                            DataDependencies.updated(cell.term(), updates, Tense.NOW),
+                            DataDependencies.updated(cell.guard(), updates, Tense.NOW)));
         }
         return written;
     }
 
     /** Runs twice so many phases; the result is how much bounds rose at most in one of the later ones. */
-    private Map<Side, Affine> run(int phases) {
+    private Map<IntegerRangeEnd, AffineForm> run(int phases) {
         bounds.clear();
         for (int round = 0; round < rounds; round++) {
             bounds.add(new LinkedHashMap<>());
         }
-        step(Arithmetic.INIT, new HashMap<>());
-        Map<Side, Affine> late = new LinkedHashMap<>();
+        step(IntegerFacts.INIT, new HashMap<>());
+        Map<IntegerRangeEnd, AffineForm> late = new LinkedHashMap<>();
         for (int phase = 0; phase < 2 * phases; phase++) {
-            Map<Side, Affine> rises = new LinkedHashMap<>();
+            Map<IntegerRangeEnd, AffineForm> rises = new LinkedHashMap<>();
             for (int round = 0; round < rounds; round++) {
                 step(round, rises);
             }
@@ -103,130 +105,131 @@ final class BoundAnalysis {
                 return rises;
             }
             if (phase >= phases) {
-                rises.forEach((side, rise) -> late.merge(side, rise, Affine::max));
+                rises.forEach((side, rise) -> late.merge(side, rise, AffineForm::max));
             }
         }
         return late;
     }
 
-    private void step(int round, Map<Side, Affine> rises) {
-        Map<Side, Estimate> after = new LinkedHashMap<>();
-        Estimator estimator = estimator(round);
-        for (Side side : cells.keySet()) {
+    private void step(int round, Map<IntegerRangeEnd, AffineForm> rises) {
+        Map<IntegerRangeEnd, UpperBound> after = new LinkedHashMap<>();
+        UpperBoundEstimator estimator = estimator(round);
+        for (IntegerRangeEnd side : cells.keySet()) {
             written(estimator, round, side)
                     .ifPresent(estimate -> after.put(side, estimate.map(form -> stored(side, round, form))));
         }
-        Map<Side, Estimate> next = bounds.get(arithmetic.system().places().place(round + 1));
+        Map<IntegerRangeEnd, UpperBound> next =
+                bounds.get(arithmetic.system().places().place(round + 1));
         after.forEach((side, estimate) -> {
-            Estimate before = next.get(side);
-            Estimate now = clamped(side, before == null ? estimate : before.max(estimate));
+            UpperBound before = next.get(side);
+            UpperBound now = clamped(side, before == null ? estimate : before.max(estimate));
             next.put(side, now);
             if (before == null || !before.form().equals(now.form())) {
-                Affine rise = before == null
-                        ? Affine.ZERO
+                AffineForm rise = before == null
+                        ? AffineForm.ZERO
                         : now.form().plus(before.form().times(BigInteger.ONE.negate()));
-                rises.merge(side, rise, Affine::max);
+                rises.merge(side, rise, AffineForm::max);
             }
         });
     }
 
-    private Optional<Estimate> written(Estimator estimator, int round, Side side) {
+    private Optional<UpperBound> written(UpperBoundEstimator estimator, int round, IntegerRangeEnd side) {
         return Optional.ofNullable(written.get(round + 1).get(side.function()))
                 .filter(cell -> !cell.exists().equals(Literal.FALSE))
                 .flatMap(cell -> estimator.where(cell.exists(), cell.value(), side.sign(), List.of()));
     }
 
     /** A bound on what a round writes, as one on the state at the start of the next. */
-    private Affine stored(Side side, int round, Affine bound) {
-        Affine pinned = confined.get(side);
+    private AffineForm stored(IntegerRangeEnd side, int round, AffineForm bound) {
+        AffineForm pinned = confined.get(side);
         if (pinned != null) {
             return pinned;
         }
-        Affine form = coarse.contains(side) ? arithmetic.symbols().inPhaseOnly(bound) : bound;
-        form = form.with(Affine.PHASE, form.factor(Affine.PHASE).max(rates.getOrDefault(side, BigInteger.ZERO)));
+        AffineForm form = coarse.contains(side) ? arithmetic.symbols().inPhaseOnly(bound) : bound;
+        form = form.with(
+                AffineForm.PHASE, form.factor(AffineForm.PHASE).max(rates.getOrDefault(side, BigInteger.ZERO)));
         return round == rounds - 1 ? form.inNextPhase() : form;
     }
 
     /** The end of the type in place of a bound that says no more. */
-    private Estimate clamped(Side side, Estimate estimate) {
-        Estimate any = any(side, estimate.origin());
-        BigInteger end = any.form().factor(Affine.CONSTANT);
+    private UpperBound clamped(IntegerRangeEnd side, UpperBound estimate) {
+        UpperBound any = any(side, estimate.origin());
+        BigInteger end = any.form().factor(AffineForm.CONSTANT);
         boolean isIdle = estimate.form().factors().stream().anyMatch(factor -> factor.compareTo(end) >= 0);
         return isIdle || givenUp.contains(side) ? any : estimate;
     }
 
-    private Estimate any(Side side, Origin origin) {
-        return Estimate.ofAny(cell(side).range(), side.sign(), origin);
+    private UpperBound any(IntegerRangeEnd side, Origin origin) {
+        return UpperBound.ofAny(cell(side).range(), side.sign(), origin);
     }
 
-    private void widen(Side side, Affine rise) {
+    private void widen(IntegerRangeEnd side, AffineForm rise) {
         if (widenings.merge(side, 1, Integer::sum) > WIDENINGS) {
             givenUp.add(side);
         } else if (arithmetic.symbols().constants(rise).isEmpty() || !coarse.add(side)) {
             BigInteger rate =
-                    at(0, side).map(it -> it.form().factor(Affine.PHASE)).orElse(BigInteger.ZERO);
-            rates.put(side, rate.add(rise.factor(Affine.CONSTANT).max(BigInteger.ZERO)));
+                    at(0, side).map(it -> it.form().factor(AffineForm.PHASE)).orElse(BigInteger.ZERO);
+            rates.put(side, rate.add(rise.factor(AffineForm.CONSTANT).max(BigInteger.ZERO)));
         }
     }
 
     /** Averages and other weighted sums stay between their operands, which bounds on each operand do not show. */
-    private void confine(Side side) {
-        Optional<Affine> initial = cells.keySet().stream()
+    private void confine(IntegerRangeEnd side) {
+        Optional<AffineForm> initial = cells.keySet().stream()
                 .filter(other -> other.sign() == side.sign())
-                .flatMap(
-                        other -> written(estimator(Arithmetic.INIT), Arithmetic.INIT, other)
-                                .filter(bound -> !isOfType(other, bound))
-                                .stream())
-                .map(Estimate::form)
-                .reduce(Affine::max);
+                .flatMap(other -> written(estimator(IntegerFacts.INIT), IntegerFacts.INIT, other)
+                        .filter(bound -> !isOfType(other, bound))
+                        .stream())
+                .map(UpperBound::form)
+                .reduce(AffineForm::max);
         if (initial.isEmpty() || confined.put(side, initial.get()) != null) {
             givenUp.add(side);
         }
     }
 
     /** Estimates the terms of a round by the bounds at its start. */
-    Estimator estimator(int round) {
-        Map<Side, Estimate> state = new HashMap<>();
-        if (round != Arithmetic.INIT) {
+    UpperBoundEstimator estimator(int round) {
+        Map<IntegerRangeEnd, UpperBound> state = new HashMap<>();
+        if (round != IntegerFacts.INIT) {
             bounds.get(round)
                     .forEach((side, bound) -> state.put(
                             side,
-                            new Estimate(
+                            new UpperBound(
                                     bound.form(), isOfType(side, bound) ? Set.of() : Set.of(side), bound.origin())));
         }
-        return new Estimator(arithmetic, policy, round, state);
+        return new UpperBoundEstimator(arithmetic, policy, round, state);
     }
 
-    private boolean isOfType(Side side, Estimate bound) {
+    private boolean isOfType(IntegerRangeEnd side, UpperBound bound) {
         return bound.form().equals(any(side, Origin.COMPUTED).form());
     }
 
-    Set<Side> sides() {
+    Set<IntegerRangeEnd> sides() {
         return cells.keySet();
     }
 
-    Cell cell(Side side) {
+    StateCell cell(IntegerRangeEnd side) {
         return Optional.ofNullable(cells.get(side)).orElseThrow();
     }
 
     /** The bound at the start of a round; empty if the cell does not exist there. */
-    Optional<Estimate> at(int round, Side side) {
+    Optional<UpperBound> at(int round, IntegerRangeEnd side) {
         return Optional.ofNullable(bounds.get(round).get(side));
     }
 
     /** Whether there is a bound at the start of the round that says more than the type. */
-    boolean isBounded(int round, Side side) {
+    boolean isBounded(int round, IntegerRangeEnd side) {
         return at(round, side).filter(bound -> isOfType(side, bound)).isEmpty();
     }
 
     /** By how much it rises in a phase, of itself and not as a copy; 0 if it does not. */
-    BigInteger rate(Side side) {
+    BigInteger rate(IntegerRangeEnd side) {
         return rates.getOrDefault(side, BigInteger.ZERO);
     }
 
     /** The bounds from which the one on this side follows. */
-    Set<Side> used(Side side) {
-        Set<Side> used = new LinkedHashSet<>();
+    Set<IntegerRangeEnd> used(IntegerRangeEnd side) {
+        Set<IntegerRangeEnd> used = new LinkedHashSet<>();
         bounds.forEach(each -> Optional.ofNullable(each.get(side)).ifPresent(it -> used.addAll(it.used())));
         return used;
     }

@@ -14,8 +14,8 @@ import dev.earshot.verifier.counterexample.Runs;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.validation.JavaValues;
@@ -39,12 +39,12 @@ import java.util.function.ToLongBiFunction;
  *
  * @param <P> the processes
  */
-final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine {
+final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSearchEngine {
     /** Building a formula is counted as so many units for each round and pair of processes; the solver counts none. */
     private static final int GROUNDING = 2_000;
 
     private final Prover prover;
-    private final Findings findings;
+    private final RunSearchFindings findings;
     private final Protocol<P> protocol;
     private final Counterexamples.Loader<P> loader;
     private final RoundSystem system;
@@ -53,7 +53,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
 
     BoundedModelChecking(
             Prover prover,
-            Findings findings,
+            RunSearchFindings findings,
             Protocol<P> protocol,
             Counterexamples.Loader<P> loader,
             RoundSystem system) {
@@ -71,16 +71,16 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
     }
 
     @Override
-    public Coverage search(Query query, BiConsumer<String, Trace> found) {
+    public Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found) {
         return search(query, found, () -> false);
     }
 
     /** A view of this engine that asks before each size whether to stop. */
-    Engine until(BooleanSupplier needless) {
+    RunSearchEngine until(BooleanSupplier needless) {
         return (query, found) -> search(query, found, needless);
     }
 
-    private Coverage search(Query query, BiConsumer<String, Trace> found, BooleanSupplier needless) {
+    private Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found, BooleanSupplier needless) {
         Sweep sweep = new Sweep(query, found, needless);
         switch (query.goal()) {
             case BREAK -> sweep.breaking();
@@ -109,7 +109,8 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
                                 "that breaks it",
                                 rounds -> runs.unenforced(assumed, rounds),
                                 1,
-                                run -> Unenforced.executed(loader.load(run.parameters()), run, assumed.name())));
+                                run -> UnenforcedAssumptionRuns.executed(
+                                        loader.load(run.parameters()), run, assumed.name())));
             case STALL -> throw new IllegalArgumentException("bounded model checking has no goal " + query.goal());
         }
         return new Coverage(sweep.spent, sweep.cutAt, List.copyOf(sweep.limits));
@@ -121,7 +122,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
 
     /** Goes through the sizes of a query until each of its claims has a run. */
     private final class Sweep {
-        private final Query query;
+        private final RunSearchQuery query;
         private final BiConsumer<String, Trace> told;
         private final BooleanSupplier needless;
         private final Set<String> open;
@@ -129,7 +130,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         private OptionalInt cutAt = OptionalInt.empty();
         private long spent;
 
-        Sweep(Query query, BiConsumer<String, Trace> told, BooleanSupplier needless) {
+        Sweep(RunSearchQuery query, BiConsumer<String, Trace> told, BooleanSupplier needless) {
             this.query = query;
             this.needless = needless;
             this.told = told;
@@ -170,7 +171,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         }
 
         private void sizes(String what, ToLongBiFunction<Integer, Integer> search) {
-            Query.Bounds bounds = query.bounds();
+            RunSearchQuery.Bounds bounds = query.bounds();
             long before = spent;
             for (int n = bounds.fewest(); n <= bounds.most(); n++) {
                 for (int rounds = bounds.shortest(); rounds <= bounds.longest() && !open.isEmpty(); rounds++) {
@@ -232,7 +233,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
         return effort;
     }
 
-    private Optional<Trace> starting(RoundChain chain, Schedule schedule) {
+    private Optional<Trace> starting(GoodRoundChain chain, Schedule schedule) {
         Protocol<P> instance = loader.load(schedule.parameters());
         var run = schedule.start(instance);
         schedule.rounds().forEach(run::step);

@@ -12,7 +12,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
-import dev.earshot.verifier.explore.question.NeverReached;
+import dev.earshot.verifier.explore.question.UnreachabilitySpec;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  *
  * @param <P> the processes
  */
-final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine {
+final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements RunSearchEngine {
     private static final long MEMORY = 1L << 30;
     private static final int VALUES = 2;
     /** Up to this many processes, inputs that the code computes with are tried with one value more. */
@@ -53,7 +53,7 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine 
 
     private final Instances<P> instances;
     private final Optional<Layout> input;
-    private final Findings findings;
+    private final RunSearchFindings findings;
     private final BooleanSupplier cancelled;
 
     /** By number of processes, how many rounds the last search covered, if its budget ended it. */
@@ -65,7 +65,8 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine 
      * @param input what processes start with, as it was read
      * @param cancelled asked whether to stop soon
      */
-    ExplicitStateSearch(Instances<P> instances, Optional<Layout> input, Findings findings, BooleanSupplier cancelled) {
+    ExplicitStateSearch(
+            Instances<P> instances, Optional<Layout> input, RunSearchFindings findings, BooleanSupplier cancelled) {
         this.instances = instances;
         this.input = input;
         this.findings = findings;
@@ -73,8 +74,8 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine 
     }
 
     @Override
-    public Coverage search(Query query, BiConsumer<String, Trace> found) {
-        Query.Bounds bounds = query.bounds();
+    public Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found) {
+        RunSearchQuery.Bounds bounds = query.bounds();
         long states = query.budget().given(findings);
         switch (query.goal()) {
             case BREAK -> {
@@ -99,7 +100,7 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine 
      *
      * @param told is given the name of each claim that is broken, with the run, before larger groups are looked at
      */
-    private void breaking(Query query, BiConsumer<String, Trace> told) {
+    private void breaking(RunSearchQuery query, BiConsumer<String, Trace> told) {
         Set<String> open = new LinkedHashSet<>(query.claims());
         int rounds = query.bounds().longest();
         for (int n = query.bounds().fewest();
@@ -207,11 +208,11 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine 
      *
      * @param name that of the claim
      */
-    private Optional<Trace> reaching(String name, Query.Bounds bounds, long states) {
+    private Optional<Trace> reaching(String name, RunSearchQuery.Bounds bounds, long states) {
         for (int n = bounds.fewest(); n <= bounds.most() && !cancelled.getAsBoolean(); n++) {
             List<Protocol<P>> allowed = instances.among(n);
             for (Protocol<P> protocol : allowed) {
-                Protocol<P> opposite = protocol.withClaims(NeverReached.of(protocol.spec(), name));
+                Protocol<P> opposite = protocol.withClaims(UnreachabilitySpec.of(protocol.spec(), name));
                 Map<String, Trace> found = new HashMap<>();
                 explored(
                                 opposite,

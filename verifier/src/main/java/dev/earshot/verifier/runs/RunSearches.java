@@ -9,11 +9,11 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.runs.Search.Stage;
+import dev.earshot.verifier.runs.ScheduledRunSearch.Stage;
 import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +32,9 @@ import java.util.function.UnaryOperator;
 public final class RunSearches<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final BooleanSupplier cancelled;
-    private final Findings findings;
-    private final Doubts doubts;
-    private final Queries queries;
+    private final RunSearchFindings findings;
+    private final OpenClaims doubts;
+    private final RunSearchQueries queries;
     private final ExplicitStateSearch<P> explicit;
     private final BoundedModelChecking<P> bounded;
 
@@ -55,9 +55,9 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
             BiConsumer<String, Trace> told) {
         this.protocol = protocol;
         this.cancelled = cancelled;
-        this.findings = new Findings(told);
-        this.doubts = new Doubts(system, findings);
-        this.queries = new Queries(system, options, groups.least(), findings, doubts);
+        this.findings = new RunSearchFindings(told);
+        this.doubts = new OpenClaims(system, findings);
+        this.queries = new RunSearchQueries(system, options, groups.least(), findings, doubts);
         this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
     }
@@ -151,7 +151,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     }
 
     /** A run to a state from which the good rounds start. */
-    public Optional<Trace> starting(RoundChain chain) {
+    public Optional<Trace> starting(GoodRoundChain chain) {
         return witness(Stage.START, chain.name());
     }
 
@@ -167,12 +167,13 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     }
 
     private void run(Stage stage, BooleanSupplier needless) {
-        for (Search row : Search.TABLE) {
+        for (ScheduledRunSearch row : ScheduledRunSearch.TABLE) {
             if (row.stage() == stage && !needless.getAsBoolean()) {
-                Engine engine = switch (row.engine()) {
+                RunSearchEngine engine = switch (row.engine()) {
                     case EXPLICIT -> explicit;
                     case BOUNDED -> bounded.until(needless);
-                    case SAMPLING -> new Sampling(protocol, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
+                    case SAMPLING ->
+                        new RandomSamplingEngine(protocol, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
                 };
                 row.queries()
                         .accept(

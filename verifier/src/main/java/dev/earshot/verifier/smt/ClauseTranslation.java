@@ -15,7 +15,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
-import dev.earshot.verifier.smt.script.Instance;
+import dev.earshot.verifier.smt.script.ClauseInstance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,7 +72,7 @@ final class ClauseTranslation {
     }
 
     /** The formula of the clause with the values in place of its variables. */
-    BoolExpr formula(Instance instance) {
+    BoolExpr formula(ClauseInstance instance) {
         Clause clause = instance.clause();
         Expr<?>[] from = clause.variables().stream().map(this::expression).toArray(Expr<?>[]::new);
         Expr<?>[] to = instance.values().stream().map(this::expression).toArray(Expr<?>[]::new);

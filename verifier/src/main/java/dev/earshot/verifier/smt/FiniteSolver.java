@@ -16,7 +16,7 @@ import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.reduction.Flattening;
-import dev.earshot.verifier.smt.numbers.StandIns;
+import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ final class FiniteSolver {
 
     /** A structure of n processes in which the hypotheses hold and the goal does not. */
     SearchResult refute(Sequent sequent, int n, long units) {
-        StandIns standIns = StandIns.of(sequent);
+        LargeConstantSubstitutes standIns = LargeConstantSubstitutes.of(sequent);
         long effort = 0;
         try {
             SearchResult search = search(
@@ -83,7 +83,7 @@ final class FiniteSolver {
 
     /** @param ifHard the units for the usual search, if the first has used up its own */
     SearchResult refuteLikelyValid(Sequent sequent, int n, long units, long ifHard) {
-        StandIns standIns = StandIns.of(sequent);
+        LargeConstantSubstitutes standIns = LargeConstantSubstitutes.of(sequent);
         long share = (standIns.isEmpty() ? units : units / GUESSING) / QUICK;
         if (share == 0) {
             return refute(sequent, n, units);

@@ -7,10 +7,10 @@ import com.microsoft.z3.Solver;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
-import dev.earshot.verifier.smt.script.Instance;
-import dev.earshot.verifier.smt.script.ScriptWriter;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.smt.script.ClauseInstance;
+import dev.earshot.verifier.smt.script.SmtLibWriter;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class GuidedSolver {
      * @param oldestFirst whether it splits first on instances that few others led to, and not on those of recent
      *     conflicts: short proofs then come sooner, and some long ones never
      */
-    record Guidance(Encoding encoding, int seed, boolean oldestFirst) {}
+    record Guidance(ClauseEncoding encoding, int seed, boolean oldestFirst) {}
 
     GuidedSolver(Z3 z3) {
         this.z3 = z3;
@@ -92,21 +92,22 @@ final class GuidedSolver {
     /**
      * The clauses of the leaf as a script for any SMT-LIB 2 solver with patterns; it answers as {@link #check} does.
      */
-    String script(Leaf leaf, Encoding encoding) {
+    String script(Leaf leaf, ClauseEncoding encoding) {
         List<String> options = new ArrayList<>(List.of(":auto_config false", ":smt.mbqi false"));
-        if (encoding.has(Feature.MULTI_PATTERNS)) {
+        if (encoding.has(EncodingFeature.MULTI_PATTERNS)) {
             options.add(":smt.qi.max_multi_patterns " + ALL_PATTERNS);
         }
-        return ScriptWriter.quantified(title(leaf), Clauses.of(leaf, encoding), "with the prover's patterns", options)
+        return SmtLibWriter.quantified(title(leaf), Clauses.of(leaf, encoding), "with the prover's patterns", options)
                 .text();
     }
 
     /** Instances that Z3 refutes, also of clauses without variables; empty if none are found. */
-    Optional<Set<Instance>> instances(List<Clause> clauses, Guidance guidance, long units) {
+    Optional<Set<ClauseInstance>> instances(List<Clause> clauses, Guidance guidance, long units) {
         return z3.withProofs(context -> instances(context, clauses, guidance, units));
     }
 
-    private Optional<Set<Instance>> instances(Context context, List<Clause> clauses, Guidance guidance, long units) {
+    private Optional<Set<ClauseInstance>> instances(
+            Context context, List<Clause> clauses, Guidance guidance, long units) {
         try (Context other = new Context()) {
             ClauseTranslation translation = new ClauseTranslation(context);
             UsedInstances used = new UsedInstances(context, other, translation, clauses);
@@ -119,13 +120,14 @@ final class GuidedSolver {
             if (check.verdict() != Check.Verdict.UNSATISFIABLE) {
                 return Optional.empty();
             }
-            Optional<Set<Instance>> instances = UsedInstances.proof(solver).flatMap(used::of);
+            Optional<Set<ClauseInstance>> instances =
+                    UsedInstances.proof(solver).flatMap(used::of);
             if (instances.isEmpty()) {
                 return instances;
             }
             Solver second = context.mkSimpleSolver();
-            Map<BoolExpr, Instance> marks = new LinkedHashMap<>();
-            for (Instance instance : instances.get()) {
+            Map<BoolExpr, ClauseInstance> marks = new LinkedHashMap<>();
+            for (ClauseInstance instance : instances.get()) {
                 BoolExpr mark = context.mkBoolConst("instance " + marks.size());
                 marks.put(mark, instance);
                 second.assertAndTrack(translation.formula(instance), mark);
@@ -168,7 +170,7 @@ final class GuidedSolver {
         if (guidance.oldestFirst()) {
             params.add("case_split", BY_GENERATION);
         }
-        if (guidance.encoding().has(Feature.MULTI_PATTERNS)) {
+        if (guidance.encoding().has(EncodingFeature.MULTI_PATTERNS)) {
             params.add("qi.max_multi_patterns", ALL_PATTERNS);
         }
         return params;

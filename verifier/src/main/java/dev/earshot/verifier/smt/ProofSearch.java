@@ -16,10 +16,10 @@ import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.strategy.Form;
-import dev.earshot.verifier.smt.strategy.Strategy;
-import dev.earshot.verifier.smt.strategy.Strategy.Cases;
-import dev.earshot.verifier.smt.strategy.Strategy.Stage;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy.CaseSplitting;
+import dev.earshot.verifier.smt.strategy.ProofStrategy.Stage;
+import dev.earshot.verifier.smt.strategy.SequentPreprocessing;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,11 +67,11 @@ public final class ProofSearch {
     private final LongConsumer spent;
 
     private final Map<Sequent, Sequent> plain = new HashMap<>();
-    private final Map<Map.Entry<Sequent, Form>, Sequent> forms = new HashMap<>();
+    private final Map<Map.Entry<Sequent, SequentPreprocessing>, Sequent> forms = new HashMap<>();
     private final Map<Split, List<Task>> tasks = new HashMap<>();
     private final Map<Choice.Alternative, List<Task>> opened = new HashMap<>();
     private final Map<Sequent, Step> proved = new HashMap<>();
-    private final Map<Step, Strategy> finders = new HashMap<>();
+    private final Map<Step, ProofStrategy> finders = new HashMap<>();
     private final Map<Asked, Check> checked = new HashMap<>();
 
     /** Whether small groups refute a leaf, by its fingerprint. */
@@ -103,8 +103,8 @@ public final class ProofSearch {
     }
 
     /** Whether the strategy proves the sequent, with one of the attempts that the settings have for its tier. */
-    boolean proves(Sequent sequent, Strategy strategy) {
-        if (strategy.premises() == Strategy.Premises.ALL_IF_STUCK && isExhausted()) {
+    boolean proves(Sequent sequent, ProofStrategy strategy) {
+        if (strategy.premises() == ProofStrategy.Premises.ALL_IF_STUCK && isExhausted()) {
             return false;
         }
         for (Settings.Attempt attempt : settings.attempts()) {
@@ -128,7 +128,7 @@ public final class ProofSearch {
         return new Certificate(steps);
     }
 
-    private Set<Strategy> contributors() {
+    private Set<ProofStrategy> contributors() {
         return steps.stream().map(finders::get).collect(Collectors.toSet());
     }
 
@@ -177,23 +177,23 @@ public final class ProofSearch {
 
         private final Prover prover;
         private final Sequent sequent;
-        private final List<Strategy> table;
+        private final List<ProofStrategy> table;
         private final LongAdder effort = new LongAdder();
         private LongConsumer spent = effort::add;
         /** Null before the first step, and after a proof. */
         private @Nullable ProofSearch failed;
 
         private Outcome.@Nullable Proved proof;
-        private Set<Strategy> contributors = Set.of();
+        private Set<ProofStrategy> contributors = Set.of();
 
         /** A proof that has not begun. */
         public Goal(Prover prover, Sequent sequent) {
-            this(prover, sequent, Strategy.TABLE);
+            this(prover, sequent, ProofStrategy.TABLE);
         }
 
-        /** A proof that has not begun, and uses these strategies in place of {@link Strategy#TABLE}. */
+        /** A proof that has not begun, and uses these strategies in place of {@link ProofStrategy#TABLE}. */
         @SuppressWarnings("exports")
-        public Goal(Prover prover, Sequent sequent, List<Strategy> table) {
+        public Goal(Prover prover, Sequent sequent, List<ProofStrategy> table) {
             this.table = table;
             this.prover = prover;
             this.sequent = sequent;
@@ -201,7 +201,7 @@ public final class ProofSearch {
 
         /** The strategies that proved a leaf of the proof; none before there is one. */
         @SuppressWarnings("exports")
-        public Set<Strategy> contributors() {
+        public Set<ProofStrategy> contributors() {
             return failed == null ? contributors : failed.contributors();
         }
 
@@ -246,7 +246,7 @@ public final class ProofSearch {
     private final class Run {
         private final Effort budget;
         private final Guidance guidance;
-        private final Strategy strategy;
+        private final ProofStrategy strategy;
 
         /** The run is given up at the first check that needs more units than these. */
         private final long cap;
@@ -269,7 +269,7 @@ public final class ProofSearch {
 
         private @Nullable Failure failure;
 
-        Run(Settings.Attempt attempt, Strategy strategy) {
+        Run(Settings.Attempt attempt, ProofStrategy strategy) {
             boolean isShort = strategy.stage().isShort();
             this.strategy = strategy;
             this.budget = attempt.effort();
@@ -286,7 +286,7 @@ public final class ProofSearch {
                                 it -> it.getValue().of(flat)),
                         strategy.encoding());
                 return all(tasks.computeIfAbsent(
-                        new Split(sequent, strategy.cases() != Cases.BY_SOLVER),
+                        new Split(sequent, strategy.cases() != CaseSplitting.BY_SOLVER),
                         it -> Splitting.tasks(sequent, it.hasCases())));
             } catch (ArithmeticException e) {
                 // as where a sentinel, the largest long, takes the place of a field to which 1 is added
@@ -314,7 +314,7 @@ public final class ProofSearch {
             Failure nearest = null;
             int furthest = -1;
             List<Choice.Alternative> open = choice.alternatives();
-            if (forTests <= 0 || strategy.cases() == Cases.UNGUESSED) {
+            if (forTests <= 0 || strategy.cases() == CaseSplitting.UNGUESSED) {
                 // untested guesses would take the budget of every strategy; the last alternative guesses no witness
                 open = open.subList(open.size() - 1, open.size());
             }

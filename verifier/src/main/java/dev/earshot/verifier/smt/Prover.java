@@ -12,10 +12,10 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.smt.script.Script;
-import dev.earshot.verifier.smt.strategy.Strategy;
-import dev.earshot.verifier.smt.strategy.Strategy.Cases;
-import dev.earshot.verifier.smt.strategy.Strategy.Premises;
-import dev.earshot.verifier.smt.strategy.Strategy.Stage;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy.CaseSplitting;
+import dev.earshot.verifier.smt.strategy.ProofStrategy.Premises;
+import dev.earshot.verifier.smt.strategy.ProofStrategy.Stage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -180,13 +180,17 @@ public final class Prover {
 
     /** Goes on with a search whose first strategies have failed. */
     Outcome afterGlance(
-            List<Strategy> table, SmallGroups small, Patience patience, BooleanSupplier mayGoOn, ProofSearch search) {
+            List<ProofStrategy> table,
+            SmallGroups small,
+            Patience patience,
+            BooleanSupplier mayGoOn,
+            ProofSearch search) {
         Sequent whole = small.sequent();
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / BRIEF, whole, small.least());
         Sequent premised = whole;
         Stage stage = Stage.FIRST;
         String cut = patience == Patience.GLANCE ? "an earlier part of this claim is open" : "";
-        for (Strategy strategy : strategies(table, whole, patience.last)) {
+        for (ProofStrategy strategy : strategies(table, whole, patience.last)) {
             if (strategy.stage() == Stage.FIRST) {
                 continue;
             }
@@ -225,11 +229,11 @@ public final class Prover {
     }
 
     /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
-    List<Strategy> strategies(List<Strategy> table, Sequent sequent, Stage last) {
-        List<Strategy> known = table.stream()
+    List<ProofStrategy> strategies(List<ProofStrategy> table, Sequent sequent, Stage last) {
+        List<ProofStrategy> known = table.stream()
                 .filter(strategy -> settings.attempts().stream().anyMatch(it -> it.tier() == strategy.tier()))
                 .toList();
-        List<Strategy> chosen = known.stream()
+        List<ProofStrategy> chosen = known.stream()
                 .filter(it -> it.stage().compareTo(last) <= 0 && it.appliesTo(sequent))
                 .toList();
         return chosen.isEmpty() ? known.stream().limit(1).toList() : chosen;
@@ -270,7 +274,7 @@ public final class Prover {
 
     /** Tries a proof only; the outcome is never {@link Outcome.Refuted}. */
     public Outcome proveForAll(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(Strategy.TABLE, sequent, Stage.LAST));
+        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, Stage.LAST));
     }
 
     /**
@@ -278,10 +282,10 @@ public final class Prover {
      * with any patience. The outcome is never {@link Outcome.Refuted}.
      */
     public Outcome glance(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(Strategy.TABLE, sequent, Stage.FIRST));
+        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, Stage.FIRST));
     }
 
-    private Outcome fromAllPremises(Sequent sequent, List<Strategy> strategies) {
+    private Outcome fromAllPremises(Sequent sequent, List<ProofStrategy> strategies) {
         LongAdder effort = new LongAdder();
         ProofSearch search = newSearch(effort::add);
         return strategies.stream().anyMatch(strategy -> search.proves(sequent, strategy))
@@ -292,11 +296,11 @@ public final class Prover {
 
     /** Tries the short strategies alone, and searches no group. */
     Outcome briefly(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(Strategy.TABLE, sequent, Stage.SHORT));
+        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, Stage.SHORT));
     }
 
-    GroupSolver among(int n, Sequent vocabulary) {
-        return new GroupSolver(z3, n, vocabulary, settings.finite().perCheck() / (3 * BRIEF));
+    IncrementalModelFinder among(int n, Sequent vocabulary) {
+        return new IncrementalModelFinder(z3, n, vocabulary, settings.finite().perCheck() / (3 * BRIEF));
     }
 
     private static List<String> labels(Sequent sequent) {
@@ -308,7 +312,8 @@ public final class Prover {
      */
     public boolean contradictory(String name, List<Labelled> hypotheses) {
         Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
-        Strategy strategy = new Strategy(Stage.LONG, settings.attempts().get(0).tier(), Premises.ALL, Cases.SPLIT);
+        ProofStrategy strategy =
+                new ProofStrategy(Stage.LONG, settings.attempts().get(0).tier(), Premises.ALL, CaseSplitting.SPLIT);
         return fromAllPremises(never, List.of(strategy)) instanceof Outcome.Proved;
     }
 
@@ -357,7 +362,7 @@ public final class Prover {
      * nor our luck; where the instances cannot be extracted, the quantifiers stay.
      */
     public List<Script> evidence(Certificate certificate) {
-        return Evidence.of(this, certificate).parts();
+        return ProofEvidence.of(this, certificate).parts();
     }
 
     GuidedSolver guided() {
@@ -386,7 +391,7 @@ public final class Prover {
         for (Task task : tasks) {
             if (task instanceof Leaf leaf) {
                 parts.add(new Part.Script(guided.script(
-                        leaf, Strategy.preset(settings.attempts().get(0).tier()))));
+                        leaf, ProofStrategy.preset(settings.attempts().get(0).tier()))));
             } else if (task instanceof Choice choice) {
                 parts.add(new Part.AnyOf(
                         choice.goal(),

@@ -12,7 +12,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
-import dev.earshot.verifier.smt.script.Instance;
+import dev.earshot.verifier.smt.script.ClauseInstance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,9 +61,11 @@ final class UsedInstances {
     }
 
     /** The clauses without variables, and the instances that the proof makes; empty if one of them cannot be told from it. */
-    Optional<Set<Instance>> of(Expr<?> proof) {
-        Set<Instance> ground = new LinkedHashSet<>();
-        clauses.stream().filter(it -> it.variables().isEmpty()).forEach(it -> ground.add(new Instance(it, List.of())));
+    Optional<Set<ClauseInstance>> of(Expr<?> proof) {
+        Set<ClauseInstance> ground = new LinkedHashSet<>();
+        clauses.stream()
+                .filter(it -> it.variables().isEmpty())
+                .forEach(it -> ground.add(new ClauseInstance(it, List.of())));
         Set<Expr<?>> seen = new HashSet<>();
         Deque<Expr<?>> open = new ArrayDeque<>(List.of(proof));
         while (!open.isEmpty()) {
@@ -72,7 +74,7 @@ final class UsedInstances {
                 continue;
             }
             if (part.isProofQuantInst()) {
-                Optional<Instance> instance = instance(part);
+                Optional<ClauseInstance> instance = instance(part);
                 if (instance.isEmpty()) {
                     return Optional.empty();
                 }
@@ -86,7 +88,7 @@ final class UsedInstances {
     }
 
     /** The step says {@code not forall … or instance}, and has the values of the variables as parameters. */
-    private Optional<Instance> instance(Expr<?> step) {
+    private Optional<ClauseInstance> instance(Expr<?> step) {
         Optional<Quantifier> quantifier = quantifier(step.getArgs()[0]);
         if (quantifier.isEmpty()) {
             return Optional.empty();
@@ -112,7 +114,7 @@ final class UsedInstances {
                 }
                 read.add(term(value));
             }
-            return Optional.of(new Instance(clause, read));
+            return Optional.of(new ClauseInstance(clause, read));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty();
         }

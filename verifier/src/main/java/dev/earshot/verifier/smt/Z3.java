@@ -8,7 +8,7 @@ import com.microsoft.z3.Statistics;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.Version;
 import com.microsoft.z3.Z3Exception;
-import dev.earshot.verifier.smt.watchdog.Net;
+import dev.earshot.verifier.smt.watchdog.NativeCallWatchdog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -181,7 +181,7 @@ final class Z3 {
         };
         Optional<Status> status;
         try {
-            status = Net.caught(
+            status = NativeCallWatchdog.caught(
                     () -> assumed.length == 0 ? solver.check() : solver.check(assumed),
                     Duration.ofMillis(millis),
                     stop,

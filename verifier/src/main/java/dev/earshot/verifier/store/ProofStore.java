@@ -73,7 +73,7 @@ public final class ProofStore {
 
     /** The place of the obligation's proof; empty if nothing is kept in files. */
     public Optional<Path> place(Obligation obligation, Settings settings) {
-        return new Results(this, () -> false)
+        return new TaskResultCache(this, () -> false)
                 .ofProof(obligation.model(), settings, Patience.WHOLE)
                 .key()
                 .flatMap(this::place);
@@ -81,14 +81,14 @@ public final class ProofStore {
 
     /** The effort of the proof that is kept at the place, if one is. */
     public static OptionalLong effort(Path place) {
-        return KeptText.read(place).flatMap(text -> RecordText.read(Results.Proof.class, text)).stream()
-                .mapToLong(Results.Proof::effort)
+        return KeptText.read(place).flatMap(text -> RecordCodec.read(TaskResultCache.Proof.class, text)).stream()
+                .mapToLong(TaskResultCache.Proof::effort)
                 .findFirst();
     }
 
     /** Keeps a proof. */
     public static void keep(Path place, long effort) {
-        KeptText.keep(place, RecordText.write(new Results.Proof(effort, 0)));
+        KeptText.keep(place, RecordCodec.write(new TaskResultCache.Proof(effort, 0)));
     }
 
     boolean isNone() {

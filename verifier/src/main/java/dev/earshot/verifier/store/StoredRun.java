@@ -31,7 +31,7 @@ public record StoredRun(Optional<String> itf) {
      * @param instances makes the protocol with the parameters of a run
      */
     public static <P extends RoundProcess<?, ?>> Optional<Trace> of(
-            Results.Entry<StoredRun> entry,
+            TaskResultCache.Entry<StoredRun> entry,
             Function<Map<String, Integer>, Protocol<P>> instances,
             Supplier<Optional<Trace>> search) {
         Optional<StoredRun> stored = entry.find();
@@ -50,7 +50,7 @@ public record StoredRun(Optional<String> itf) {
     }
 
     private static <P extends RoundProcess<?, ?>> void keep(
-            Results.Entry<StoredRun> entry,
+            TaskResultCache.Entry<StoredRun> entry,
             Optional<Trace> found,
             Function<Map<String, Integer>, Protocol<P>> instances) {
         try {

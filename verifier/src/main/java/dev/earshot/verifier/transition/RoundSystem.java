@@ -1,7 +1,7 @@
 package dev.earshot.verifier.transition;
 
-import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -40,8 +40,8 @@ public record RoundSystem(
         List<GuidedClaim> assumptions,
         Optional<Enforced> enforced,
         List<GuidedClaim> claims,
-        List<RoundChain> terminations,
-        Sequencing sequencing) {
+        List<GoodRoundChain> terminations,
+        SequenceFacts sequencing) {
     /** Copies the lists. */
     public RoundSystem {
         variables = List.copyOf(variables);
@@ -55,17 +55,17 @@ public record RoundSystem(
     }
 
     /** The order of the rounds. */
-    public Places places() {
+    public RoundLayout places() {
         return sequencing.places();
     }
 
     /** What the parts of a sequence have proved. */
-    public List<Settled> settled() {
+    public List<ProvedPartFacts> settled() {
         return sequencing.settled();
     }
 
     /** The system of whose present terms the parts have proved this. */
-    public RoundSystem withSettled(List<Settled> proved) {
+    public RoundSystem withSettled(List<ProvedPartFacts> proved) {
         return new RoundSystem(
                 name,
                 variables,
@@ -89,12 +89,12 @@ public record RoundSystem(
                 parameters,
                 GuidedClaim.views(constraints),
                 initial,
-                Attachment.attach(rounds, sequencing),
+                RecordAttachment.attach(rounds, sequencing),
                 GuidedClaim.views(presence),
                 GuidedClaim.views(assumptions),
                 enforced,
                 GuidedClaim.views(claims),
-                terminations.stream().map(RoundChain::view).toList());
+                terminations.stream().map(GoodRoundChain::view).toList());
     }
 
     /**
@@ -124,12 +124,12 @@ public record RoundSystem(
     public RoundSystem unguided() {
         UnaryOperator<GuidedClaim> plain =
                 claim -> claim.guided(claim.guidance().witnessesOnly());
-        List<RoundChain> chains = new ArrayList<>();
-        for (RoundChain chain : terminations) {
-            List<RoundChain.Link> links = chain.links().stream()
-                    .map(link -> new RoundChain.Link(link.conditions(), plain.apply(link.reached())))
+        List<GoodRoundChain> chains = new ArrayList<>();
+        for (GoodRoundChain chain : terminations) {
+            List<GoodRoundChain.Link> links = chain.links().stream()
+                    .map(link -> new GoodRoundChain.Link(link.conditions(), plain.apply(link.reached())))
                     .toList();
-            chains.add(new RoundChain(chain.name(), chain.where(), chain.start(), links));
+            chains.add(new GoodRoundChain(chain.name(), chain.where(), chain.start(), links));
         }
         return claiming(claims.stream().map(plain).toList(), chains);
     }
@@ -158,12 +158,12 @@ public record RoundSystem(
                 sequencing);
     }
 
-    private RoundSystem claiming(Predicate<GuidedClaim> claimed, List<RoundChain> terminating) {
+    private RoundSystem claiming(Predicate<GuidedClaim> claimed, List<GoodRoundChain> terminating) {
         return claiming(claims.stream().filter(claimed).toList(), terminating);
     }
 
     /** The system with other claims and terminations. */
-    public RoundSystem claiming(List<GuidedClaim> claimed, List<RoundChain> terminating) {
+    public RoundSystem claiming(List<GuidedClaim> claimed, List<GoodRoundChain> terminating) {
         return new RoundSystem(
                 name,
                 variables,
@@ -184,7 +184,7 @@ public record RoundSystem(
         List<GuidedClaim> stated = new ArrayList<>(constraints);
         stated.addAll(assumptions);
         stated.addAll(claims);
-        for (RoundChain chain : terminations) {
+        for (GoodRoundChain chain : terminations) {
             chain.start().ifPresent(stated::add);
             chain.links().forEach(link -> {
                 stated.addAll(link.conditions());

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.transition;
 
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
@@ -160,17 +160,21 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) 
 
     /** Copies the list. */
     public StatedClaim {
-        at = Attachment.copyOf(at);
+        at = RecordAttachment.copyOf(at);
     }
 
     /** A claim with guidance. */
     public StatedClaim(Kind kind, String name, CodePlace where, List<At> at, Guidance guidance) {
-        this(kind, name, where, guidance.equals(Guidance.NONE) ? List.copyOf(at) : Attachment.attach(at, guidance));
+        this(
+                kind,
+                name,
+                where,
+                guidance.equals(Guidance.NONE) ? List.copyOf(at) : RecordAttachment.attach(at, guidance));
     }
 
     /** How its author guides its proof. A claim that is built from a copy of {@code at()} has no guidance. */
     public Guidance guidance() {
-        return Attachment.of(at, Guidance.class).orElse(Guidance.NONE);
+        return RecordAttachment.of(at, Guidance.class).orElse(Guidance.NONE);
     }
 
     /** Compares the guidance too. */

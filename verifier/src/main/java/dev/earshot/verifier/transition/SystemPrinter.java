@@ -209,10 +209,10 @@ final class SystemPrinter {
                 .ifPresent(it -> line("  enforced \"" + it.name() + "\" (" + it.where() + "): "
                         + Printer.print(it.at().get(0).formula())));
         system.claims().forEach(this::claim);
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             line("  termination \"" + chain.name() + "\" (" + chain.where() + ")");
             chain.start().ifPresent(this::claim);
-            for (RoundChain.Link link : chain.links()) {
+            for (GoodRoundChain.Link link : chain.links()) {
                 link.conditions().forEach(this::claim);
                 claim(link.reached());
             }

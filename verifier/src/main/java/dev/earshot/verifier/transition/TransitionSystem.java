@@ -1,7 +1,7 @@
 package dev.earshot.verifier.transition;
 
-import dev.earshot.specs.api.Attachment;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import java.util.List;
@@ -44,7 +44,7 @@ public record TransitionSystem(
         variables = List.copyOf(variables);
         parameters = List.copyOf(parameters);
         constraints = List.copyOf(constraints);
-        rounds = Attachment.copyOf(rounds);
+        rounds = RecordAttachment.copyOf(rounds);
         presence = List.copyOf(presence);
         assumptions = List.copyOf(assumptions);
         claims = List.copyOf(claims);
@@ -136,7 +136,8 @@ public record TransitionSystem(
                 GuidedClaim.models(assumptions),
                 enforced,
                 GuidedClaim.models(claims),
-                terminations.stream().map(RoundChain::of).toList(),
-                Attachment.of(rounds, Sequencing.class).orElseGet(() -> Sequencing.of(0, rounds.size(), List.of())));
+                terminations.stream().map(GoodRoundChain::of).toList(),
+                RecordAttachment.of(rounds, SequenceFacts.class)
+                        .orElseGet(() -> SequenceFacts.of(0, rounds.size(), List.of())));
     }
 }

@@ -4,12 +4,12 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Origin;
-import dev.earshot.verifier.obligation.Origin.Stage;
+import dev.earshot.verifier.obligation.OperationOrigin;
+import dev.earshot.verifier.obligation.OperationOrigin.Stage;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,13 +31,17 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
     record Premise(int round, Stage stage, List<Term> conditions, Labelled hypothesis) {}
 
     /** A goal about operations. Whatever excuses a fault in it is a premise too. */
-    record Demand(int round, Origin origin, Term goal) {}
+    record Demand(int round, OperationOrigin origin, Term goal) {}
 
-    private static final Set<Origin> EXECUTED =
-            Set.of(Origin.INIT, Origin.GIVEN, Origin.OUTPUT, Origin.SEND, Origin.UPDATE);
+    private static final Set<OperationOrigin> EXECUTED = Set.of(
+            OperationOrigin.INIT,
+            OperationOrigin.GIVEN,
+            OperationOrigin.OUTPUT,
+            OperationOrigin.SEND,
+            OperationOrigin.UPDATE);
 
     static AddedPremises of(RoundSystem system, List<ProofObligation> obligations) {
-        List<RoundChain.Link> links = system.terminations().stream()
+        List<GoodRoundChain.Link> links = system.terminations().stream()
                 .flatMap(chain -> chain.links().stream())
                 .toList();
         Set<Labelled> conditions = readings(links.stream().flatMap(link -> link.conditions().stream()));
@@ -51,7 +55,7 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
             }
             // further alternatives only ask for larger groups
             Sequent sequent = obligation.alternatives().get(0);
-            Origin origin = obligation.origin();
+            OperationOrigin origin = obligation.origin();
             List<Term> met = sequent.hypotheses().stream()
                     .filter(conditions::contains)
                     .map(Labelled::formula)
@@ -67,7 +71,7 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
         return new AddedPremises(List.copyOf(premises), demands);
     }
 
-    private static Set<Labelled> stated(RoundSystem system, List<RoundChain.Link> links) {
+    private static Set<Labelled> stated(RoundSystem system, List<GoodRoundChain.Link> links) {
         List<GuidedClaim> all = new ArrayList<>(system.presence());
         all.addAll(system.claims());
         all.addAll(system.assumptions());

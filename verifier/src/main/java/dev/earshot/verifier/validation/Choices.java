@@ -125,7 +125,7 @@ final class Choices {
         Structure.Builder builder = structure.toBuilder();
         if (operator.receivers().size() > 1) {
             builder.computed(
-                    operator.function(), at -> result(operator, KeyedValues.binding(operator.receivers(), at)));
+                    operator.function(), at -> result(operator, CollectionConverter.binding(operator.receivers(), at)));
         } else {
             watched()
                     .forEach(p -> builder.set(

@@ -18,8 +18,8 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
@@ -149,7 +149,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                         });
                 compare(read, 0, read.name(), code);
             }
-            for (RoundChain read : system.terminations()) {
+            for (GoodRoundChain read : system.terminations()) {
                 termination(
                         read,
                         named(spec.terminations(), GoodPhases::name, read.name())
@@ -188,7 +188,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             }
         }
 
-        private void termination(RoundChain read, GoodPhases<P> stated, Moved moved) {
+        private void termination(GoodRoundChain read, GoodPhases<P> stated, Moved moved) {
             read.start()
                     .ifPresent(claim -> compare(
                             claim,

@@ -90,13 +90,13 @@ final class Compared {
     }
 
     /**
-     * Compares a value; the supplier gives records as {@link Image}s, and throws {@link JavaValues.Rejected} if there is no such object.
+     * Compares a value; the supplier gives records as {@link RecordSnapshot}s, and throws {@link JavaValues.Rejected} if there is no such object.
      *
      * @param what a format, which is filled only at a difference
      */
     void equal(Object result, Supplier<?> read, String what, Object... details) {
         made++;
-        Object code = Image.of(result);
+        Object code = RecordSnapshot.of(result);
         Object value;
         try {
             value = read.get();

@@ -4,11 +4,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.ObjectClass;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -50,7 +50,7 @@ public final class JavaValues {
         Object of(Class<?> type, List<Object> parts);
     }
 
-    static final Records IMAGES = Image::new;
+    static final Records IMAGES = RecordSnapshot::new;
 
     private JavaValues() {}
 
@@ -98,13 +98,13 @@ public final class JavaValues {
             write(maybe.content(), content == null ? ANYTHING : content, at, moment, filling, builder);
         } else if (layout instanceof Layout.Product product) {
             for (int i = 0; i < product.components().size(); i++) {
-                Object part = isOpen ? ANYTHING : Image.component(object, i);
+                Object part = isOpen ? ANYTHING : RecordSnapshot.component(object, i);
                 write(product.components().get(i), part, at, moment, filling, builder);
             }
         } else if (layout instanceof Layout.Choice choice) {
             writeChoice(choice, object, at, moment, filling, builder);
         } else if (layout instanceof Layout.Keyed keyed) {
-            KeyedValues.write(keyed, isOpen ? null : object, at, moment, filling, builder);
+            CollectionConverter.write(keyed, isOpen ? null : object, at, moment, filling, builder);
         } else if (layout instanceof Layout.Table table) {
             for (int e = 0; e < filling.n(); e++) {
                 write(
@@ -208,7 +208,7 @@ public final class JavaValues {
                         JavaValues::usual,
                         exactly ? JavaValues::exactly : JavaValues::record,
                         keys.n(),
-                        KeyedValues.domains(keys, null))
+                        CollectionConverter.domains(keys, null))
                 .read(layout, values, at, moment);
     }
 
@@ -220,7 +220,8 @@ public final class JavaValues {
                     elements,
                     records,
                     n,
-                    sort -> KeyedValues.domains(Structure.of(n).build(), null).apply(sort));
+                    sort -> CollectionConverter.domains(Structure.of(n).build(), null)
+                            .apply(sort));
         }
 
         /** The object that there is for the arguments that the functions of the layout take. */
@@ -243,10 +244,10 @@ public final class JavaValues {
                 return read(choice.cases().get(((Value.Constant) kind).index()).layout(), values, at, moment);
             }
             if (layout instanceof Layout.Keyed keyed) {
-                List<Object> parts = KeyedValues.parts(this, keyed, values, at, moment);
+                List<Object> parts = CollectionConverter.parts(this, keyed, values, at, moment);
                 return records == IMAGES
-                        ? Image.ofParts(keyed.origin().family(), parts)
-                        : KeyedValues.make(keyed, parts);
+                        ? RecordSnapshot.ofParts(keyed.origin().family(), parts)
+                        : CollectionConverter.make(keyed, parts);
             }
             if (layout instanceof Layout.Table table) {
                 return PidMap.of(n, e -> read(table.content(), values, with(at, e.index()), moment));
@@ -264,7 +265,7 @@ public final class JavaValues {
                 List<Object> parts = new ArrayList<>();
                 for (Datum part : product.components()) {
                     // code sees a short as an int, and may give an int for a long
-                    Class<?> declared = Image.declared(product.type(), parts.size());
+                    Class<?> declared = RecordSnapshot.declared(product.type(), parts.size());
                     parts.add(
                             declared.isPrimitive() && part instanceof Datum.Atom atom
                                     ? object(values.apply(atom.term(), Map.of()), declared, elements)
@@ -286,7 +287,7 @@ public final class JavaValues {
                 throw new AssertionError("none of the cases holds: " + choice);
             }
             if (datum instanceof Datum.Keyed keyed) {
-                return Image.ofParts(keyed.origin().family(), KeyedValues.parts(this, keyed, values));
+                return RecordSnapshot.ofParts(keyed.origin().family(), CollectionConverter.parts(this, keyed, values));
             }
             if (datum instanceof Datum.Table table) {
                 return PidMap.of(
@@ -340,8 +341,8 @@ public final class JavaValues {
         if (type == int.class || type == Integer.class) {
             return (int) number;
         }
-        Kind kind = Kind.of(type);
-        return (kind.isInteger() ? kind : Kind.INT).integer(BigInteger.valueOf(number));
+        ValueKind kind = ValueKind.of(type);
+        return (kind.isInteger() ? kind : ValueKind.INT).integer(BigInteger.valueOf(number));
     }
 
     private static Object usual(Value.Element element) {
@@ -362,16 +363,16 @@ public final class JavaValues {
     }
 
     private static Object made(Class<?> type, List<Object> parts, BiPredicate<Object, Object> differ) {
-        if (Image.isNumberOption(type)) {
-            return Parts.make(
+        if (RecordSnapshot.isNumberOption(type)) {
+            return CompositeValues.make(
                     ValueType.of(type), Stream.ofNullable(parts.get(0)).toArray());
         }
         if (!type.isRecord()) {
-            return ObjectClass.of(type).make(parts.toArray());
+            return ObjectReflection.of(type).make(parts.toArray());
         }
         try {
-            return RecordClass.of(type).makeExactly(parts.toArray(), differ);
-        } catch (RecordClass.Rejected e) {
+            return RecordReflection.of(type).makeExactly(parts.toArray(), differ);
+        } catch (RecordReflection.Rejected e) {
             throw new Rejected(e.getCause() == null ? e : e.getCause());
         }
     }

@@ -2,8 +2,8 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class Moved {
 
     Moved(RoundSystem system) {
         List<GuidedClaim> claims = new ArrayList<>(system.claims());
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             chain.links().forEach(link -> claims.add(link.reached()));
         }
         claims.forEach(claim -> claim.at(0).ifPresent(at -> initially.put(claim, said(at, system::initially))));

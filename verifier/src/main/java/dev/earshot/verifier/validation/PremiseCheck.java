@@ -13,8 +13,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.obligation.Origin;
-import dev.earshot.verifier.obligation.Origin.Stage;
+import dev.earshot.verifier.obligation.OperationOrigin;
+import dev.earshot.verifier.obligation.OperationOrigin.Stage;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
@@ -70,8 +70,8 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             RoundSystem proved,
             List<ProofObligation> obligations) {
         this.protocol = protocol;
-        this.read = Part.withoutClaims(read);
-        this.simplified = Part.withoutClaims(simplified);
+        this.read = ValidationUnit.withoutClaims(read);
+        this.simplified = ValidationUnit.withoutClaims(simplified);
         this.added = DeepStack.call(() -> AddedPremises.of(proved, obligations));
     }
 
@@ -96,7 +96,8 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     public int run(Collection<?> constants, long seed, int cases, BooleanSupplier cancelled) {
         return DeepStack.call(() -> {
             Aims aims = Aims.of(Root.of(read), constants).extreme();
-            CaseSettings common = CaseSettings.of(simplified, read.variables(), aims, List.of(Tense.NOW));
+            ValidationCaseSettings common =
+                    ValidationCaseSettings.of(simplified, read.variables(), aims, List.of(Tense.NOW));
             int made = 0;
             for (int i = 0; i < (cases + SHARE - 1L) / SHARE && !cancelled.getAsBoolean(); i++) {
                 int step = i;
@@ -109,7 +110,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
         });
     }
 
-    private boolean executes(CaseSettings common, long seed, int round) {
+    private boolean executes(ValidationCaseSettings common, long seed, int round) {
         try {
             World world = new World(common, new SplittableRandom(seed), OptionalInt.of(round), false, false);
             Protocol<P> instance = world.parameters.isEmpty()
@@ -148,7 +149,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
                 require(Stage.INITIAL_STATE, initialised());
                 checkRound();
             } else if (isGiven) {
-                requireNoticed(Origin.INIT, inputs);
+                requireNoticed(OperationOrigin.INIT, inputs);
             }
         }
 
@@ -163,7 +164,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
                 boolean[] holds = {false};
                 if (Compared.thrownBy(() -> holds[0] = given.claim().holds(start)) != null) {
                     // it has not excluded the inputs, but may have a false goal of its own
-                    return !isNoticed(Origin.GIVEN, initialised());
+                    return !isNoticed(OperationOrigin.GIVEN, initialised());
                 }
                 Structure state = world.startedAs(
                         init.processes().stream().map(instance.fields()::values).toArray(Object[][]::new));
@@ -193,9 +194,9 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             Structure step = new Choices(round.process(), round.coins(), world).made(start, round.operators());
 
             require(Stage.ROUND_START, step);
-            if (passes(Origin.OUTPUT, step) && passes(Origin.SEND, step)) {
+            if (passes(OperationOrigin.OUTPUT, step) && passes(OperationOrigin.SEND, step)) {
                 require(Stage.RECEPTION, step);
-                if (passes(Origin.UPDATE, step)) {
+                if (passes(OperationOrigin.UPDATE, step)) {
                     require(Stage.ROUND_END, with(round.updates(), Tense.AFTER, step));
                 }
             }
@@ -219,11 +220,11 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
         }
 
         /** Whether the code has no fault. Translation validation has compared these conditions with it. */
-        private boolean passes(Origin origin, Structure step) {
+        private boolean passes(OperationOrigin origin, Structure step) {
             RoundRelation round = read.rounds().get(world.index);
             boolean passes = holds(
                     round.defined().stream()
-                            .filter(each -> Origin.of(round, each) == origin)
+                            .filter(each -> OperationOrigin.of(round, each) == origin)
                             .toList(),
                     step);
             if (!passes) {
@@ -232,13 +233,13 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             return passes;
         }
 
-        private boolean isNoticed(Origin origin, Structure step) {
+        private boolean isNoticed(OperationOrigin origin, Structure step) {
             return added.demands().stream()
                     .filter(each -> each.origin() == origin && isHere(each.round(), origin.stage()))
                     .anyMatch(each -> !Evaluator.holds(each.goal(), step));
         }
 
-        private void requireNoticed(Origin origin, Structure step) {
+        private void requireNoticed(OperationOrigin origin, Structure step) {
             if (!isNoticed(origin, step)) {
                 throw broken(origin + " throws or overflows, and no goal is false", step);
             }

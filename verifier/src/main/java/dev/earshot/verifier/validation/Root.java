@@ -8,9 +8,9 @@ import dev.earshot.verifier.transition.Coin;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.InitialState;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -66,7 +66,7 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
         List<GuidedClaim> claims = new ArrayList<>(system.constraints());
         claims.addAll(system.assumptions());
         claims.addAll(system.claims());
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             chain.start().ifPresent(claims::add);
             chain.links().forEach(link -> {
                 claims.addAll(link.conditions());

@@ -16,7 +16,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.formula.walk.Cost;
+import dev.earshot.verifier.formula.walk.EvaluationCost;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
@@ -111,13 +111,13 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         double cost = 0;
         for (MailboxOperator each : round.operators()) {
             cost += Math.pow(world.n, each.receivers().size())
-                    * (Cost.of(each.member(), world.n) + Cost.of(each.key(), world.n));
+                    * (EvaluationCost.of(each.member(), world.n) + EvaluationCost.of(each.key(), world.n));
         }
         for (Layout.Update each : round.updates()) {
-            cost += Math.pow(world.n, each.arguments().size() - 1) * Cost.of(each.value(), world.n);
+            cost += Math.pow(world.n, each.arguments().size() - 1) * EvaluationCost.of(each.value(), world.n);
         }
         for (Definedness each : round.defined()) {
-            cost += Cost.of(each.condition(), world.n);
+            cost += EvaluationCost.of(each.condition(), world.n);
         }
         return cost;
     }

@@ -30,7 +30,7 @@ final class States {
                 if (update == null) {
                     throw new IllegalArgumentException("no value of " + function + " for " + at);
                 }
-                return Evaluator.evaluate(update.value(), before, KeyedValues.binding(update.arguments(), at));
+                return Evaluator.evaluate(update.value(), before, CollectionConverter.binding(update.arguments(), at));
             });
         }
     }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * <p>Cases are random, with values that matter to the code, or given as structures, so that the code goes where random
  * ones did not lead it.
  *
- * <p>A validator is of a whole system, or of one {@link Part} in both its forms. The code then runs once in a case, and
+ * <p>A validator is of a whole system, or of one {@link ValidationUnit} in both its forms. The code then runs once in a case, and
  * both forms are compared with it.
  *
  * @param <P> the processes
@@ -113,7 +113,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      *
      * @param constants what the code of the part mentions
      */
-    public Validator(Protocol<P> protocol, Part part, Collection<?> constants, long seed) {
+    public Validator(Protocol<P> protocol, ValidationUnit part, Collection<?> constants, long seed) {
         this.protocol = protocol;
         this.scope = part.round().isPresent() ? Scope.ROUND : Scope.STATEMENT;
         this.round = part.round();
@@ -198,8 +198,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         RoundSystem last = forms.get(forms.size() - 1).system();
         boolean hasNull = forms.size() > 1
                 && !(last.presence().isEmpty() && last.variables().equals(read.variables()));
-        CaseSettings repaired = common(last);
-        CaseSettings any = common(read);
+        ValidationCaseSettings repaired = common(last);
+        ValidationCaseSettings any = common(read);
         // the rounds divide the cases among them
         int step = round.isPresent() ? read.rounds().size() : 1;
         // a round with few cases gets a large group as one more
@@ -224,10 +224,10 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private CaseSettings common(RoundSystem drawn) {
+    private ValidationCaseSettings common(RoundSystem drawn) {
         // only claims look at the initial state, and at one after the round that the round has not made
         List<Tense> moments = scope == Scope.ROUND ? List.of(Tense.NOW) : List.of(Tense.values());
-        return CaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments);
+        return ValidationCaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments);
     }
 
     /**
@@ -239,7 +239,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      */
     public void run(Structure structure, int round) {
         DeepStack.call(() -> {
-            CaseSettings common = common(forms.get(0).system());
+            ValidationCaseSettings common = common(forms.get(0).system());
             for (int i = 0; i <= VARIANTS; i++) {
                 long number = seed + given++;
                 double changed = i == 0 ? 0 : CHANGED;

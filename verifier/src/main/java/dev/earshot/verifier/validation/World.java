@@ -12,10 +12,10 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.structure.Meter;
+import dev.earshot.verifier.formula.structure.EvaluationMeter;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.formula.walk.Cost;
+import dev.earshot.verifier.formula.walk.EvaluationCost;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -39,7 +39,7 @@ final class World {
     private static final double AFFORDED = 30_000;
 
     final RandomGenerator random;
-    final Meter meter;
+    final EvaluationMeter meter;
     final RoundSystem system;
     final int n;
     final int phase;
@@ -51,13 +51,13 @@ final class World {
     /** By moment, process and state variable. */
     final Map<Tense, Object[][]> states = new LinkedHashMap<>();
 
-    private final CaseSettings common;
+    private final ValidationCaseSettings common;
     private final Drawing drawing;
     private final Optional<Structure> given;
     private final Optional<Live> live;
     private final double changed;
     private final boolean isLookedAt;
-    final Universe universe;
+    final ValueUniverse universe;
     private final Map<Integer, Integer> coordinators = new HashMap<>(8 * COORDINATORS);
     private final int otherCoordinator;
     private HeardOfSets heardOf;
@@ -78,7 +78,7 @@ final class World {
     record Live(Schedule schedule, boolean isFollowed, int round, Optional<Object[][]> state) {}
 
     /** The case of a step of a run. */
-    World(CaseSettings common, RandomGenerator random, Meter meter, Live step) {
+    World(ValidationCaseSettings common, RandomGenerator random, EvaluationMeter meter, Live step) {
         this.common = common;
         this.system = common.system();
         this.random = random;
@@ -89,7 +89,7 @@ final class World {
         this.isLookedAt = false;
         this.drawing = new Drawing(common.aims(), random);
         this.n = step.schedule().n();
-        this.universe = new Universe(this, drawing, this.given, common);
+        this.universe = new ValueUniverse(this, drawing, this.given, common);
         this.index = system.places().place(Math.max(0, step.round()));
         this.phase = system.places().phase(Math.max(0, step.round()));
         this.parameters.putAll(step.schedule().parameters());
@@ -157,7 +157,7 @@ final class World {
      * @param large whether the group is large
      * @param isLookedAt whether it is taken down how conditions turn out
      */
-    World(CaseSettings common, RandomGenerator random, OptionalInt round, boolean large, boolean isLookedAt) {
+    World(ValidationCaseSettings common, RandomGenerator random, OptionalInt round, boolean large, boolean isLookedAt) {
         this(
                 common,
                 random,
@@ -173,12 +173,12 @@ final class World {
      *
      * @param changed how much of the state is random all the same, from 0 to 1
      */
-    World(CaseSettings common, RandomGenerator random, Structure given, int index, double changed) {
+    World(ValidationCaseSettings common, RandomGenerator random, Structure given, int index, double changed) {
         this(common, random, false, Optional.of(given), index, changed, true);
     }
 
     private World(
-            CaseSettings common,
+            ValidationCaseSettings common,
             RandomGenerator random,
             boolean large,
             Optional<Structure> given,
@@ -190,13 +190,13 @@ final class World {
         this.system = common.system();
         this.common = common;
         this.random = random;
-        this.meter = new Meter();
+        this.meter = new EvaluationMeter();
         this.given = given;
         this.live = Optional.empty();
         this.index = index;
         this.drawing = new Drawing(common.aims(), random);
         this.n = given.map(Structure::n).orElseGet(() -> drawing.n(large, large && common.hasCollections()));
-        this.universe = new Universe(this, drawing, this.given, common);
+        this.universe = new ValueUniverse(this, drawing, this.given, common);
         this.phase = index < system.places().opening()
                 ? 0
                 : given(Vocabulary.PHASE)
@@ -283,13 +283,15 @@ final class World {
                 .orElseGet(() -> universe.random(function.result(), byte.class));
         return universe.admitted(
                 layout,
-                new JavaValues.Reading(universe::object, JavaValues::record, n, KeyedValues.domains(given.get(), null))
+                new JavaValues.Reading(
+                                universe::object, JavaValues::record, n, CollectionConverter.domains(given.get(), null))
                         .read(layout, known, at, moment));
     }
 
     /** Reads what is compared with the results of the code. */
     JavaValues.Reading images(Structure keys, Object result) {
-        return new JavaValues.Reading(universe::object, JavaValues.IMAGES, n, KeyedValues.domains(keys, result));
+        return new JavaValues.Reading(
+                universe::object, JavaValues.IMAGES, n, CollectionConverter.domains(keys, result));
     }
 
     private void coordinate() {
@@ -358,7 +360,7 @@ final class World {
 
     /** Whether it does not take too long to evaluate the term in a group of this size. */
     boolean affords(Term term) {
-        return n <= Drawing.LARGEST_SMALL_N || Cost.of(term, n) <= AFFORDED;
+        return n <= Drawing.LARGEST_SMALL_N || EvaluationCost.of(term, n) <= AFFORDED;
     }
 
     /** What the case says: parameters, phase, coordinators, heard-of sets, states. */

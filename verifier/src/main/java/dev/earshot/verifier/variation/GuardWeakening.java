@@ -9,8 +9,8 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.guards.Guard;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.variation.Weakening.Trial;
@@ -110,7 +110,7 @@ public final class GuardWeakening {
         List<GuidedClaim> all = new ArrayList<>(system.claims());
         all.addAll(system.constraints());
         all.addAll(system.assumptions());
-        for (RoundChain chain : system.terminations()) {
+        for (GoodRoundChain chain : system.terminations()) {
             chain.start().ifPresent(all::add);
             chain.links().forEach(link -> {
                 all.addAll(link.conditions());

@@ -278,7 +278,7 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
                 return;
             }
             for (Assumed each : assumed) {
-                EarlierStates states = new EarlierStates(each.messages(), starts, sentIn);
+                LateMessagePremiseCheck states = new LateMessagePremiseCheck(each.messages(), starts, sentIn);
                 for (int r = each.messages().round().index();
                         r < starts.size();
                         r += r < system.places().opening()

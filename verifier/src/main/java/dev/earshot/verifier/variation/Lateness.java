@@ -21,7 +21,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.Scopes;
+import dev.earshot.verifier.obligation.VerdictScopeBuilder;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -187,7 +187,7 @@ public final class Lateness {
                 seed);
         List<String> notes = new ArrayList<>();
         if (!late.isEmpty()) {
-            String implicit = new Scopes(protocol, session.model(), List.of())
+            String implicit = new VerdictScopeBuilder(protocol, session.model(), List.of())
                     .ofRuns(List.of())
                     .implicit()
                     .conditions();

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.variation;
 
-import dev.earshot.specs.OfPart;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceSpecBuilder;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.heardof.PerRound;
@@ -169,7 +169,7 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
             return;
         }
         String name = predicate.name() + " in place of " + other.name();
-        new OfPart<>(spec)
+        new SequenceSpecBuilder<>(spec)
                 .assume(
                         new Assumption<>(
                                 name, predicate.claim(), Optional.of(predicate), other.where(), other.rounds()),

@@ -15,7 +15,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.guards.Miniature;
+import dev.earshot.verifier.bytecode.guards.MiniatureProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,7 +155,8 @@ class MiniaturesTest {
 
     @Test
     void the_bound_of_a_loop_that_states_claims_stays() {
-        assertThat(Miniature.of(Protocol.of(Stated::new, new Stated.Several()))).isEmpty();
+        assertThat(MiniatureProtocol.of(Protocol.of(Stated::new, new Stated.Several())))
+                .isEmpty();
     }
 
     private static Report verified(Protocol<?> protocol) {
@@ -164,9 +165,9 @@ class MiniaturesTest {
 
     @Test
     void small_constants_the_ends_of_types_static_initialisers_and_the_loops_of_constructors_stay() {
-        assertThat(Miniature.of(Protocol.of(Small::new))).isEmpty();
-        assertThat(Miniature.of(Protocol.of(Between::new)))
-                .map(Miniature::toString)
+        assertThat(MiniatureProtocol.of(Protocol.of(Small::new))).isEmpty();
+        assertThat(MiniatureProtocol.of(Protocol.of(Between::new)))
+                .map(MiniatureProtocol::toString)
                 .containsExactly(
                         "a copy of the code with 2 for 400, 2 for 5000000000",
                         "a copy of the code with 2 for 400, 4 for 5000000000");
@@ -174,8 +175,8 @@ class MiniaturesTest {
 
     @Test
     void the_bound_of_a_loop_in_a_construction_stays_wherever_it_is_written() {
-        assertThat(Miniature.of(Protocol.of(Counted::new)))
-                .map(Miniature::toString)
+        assertThat(MiniatureProtocol.of(Protocol.of(Counted::new)))
+                .map(MiniatureProtocol::toString)
                 .containsExactly("a copy of the code with 2 for 400");
     }
 

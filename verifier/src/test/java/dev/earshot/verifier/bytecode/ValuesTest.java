@@ -2,8 +2,8 @@ package dev.earshot.verifier.bytecode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.bytecode.library.Library;
-import dev.earshot.verifier.bytecode.library.Trait;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
+import dev.earshot.verifier.bytecode.library.LibraryMethodTrait;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.BigInteger;
@@ -29,8 +29,8 @@ class ValuesTest {
             OptionalLong.class);
 
     private static boolean isMethod(Class<?> owner, String name, String descriptor) {
-        return Library.row(owner, name, descriptor, true)
-                .filter(row -> row.is(Trait.VALUES))
+        return LibraryMethodLookup.row(owner, name, descriptor, true)
+                .filter(row -> row.is(LibraryMethodTrait.VALUES))
                 .isPresent();
     }
 
@@ -43,15 +43,15 @@ class ValuesTest {
     @Test
     void values_are_asked_only_for_values_and_by_methods_that_nobody_writes_anew() {
         assertThat(CLASSES).allSatisfy(type -> {
-            assertThat(type == Math.class || Library.isValue(Type.getType(type)))
+            assertThat(type == Math.class || LibraryMethodLookup.isValue(Type.getType(type)))
                     .isTrue();
             assertThat(Modifier.isFinal(type.getModifiers())).isTrue();
         });
         assertThat(methods()).hasSizeGreaterThan(200).allSatisfy(method -> {
-            assertThat(Library.isValue(Type.getReturnType(method))).isTrue();
+            assertThat(LibraryMethodLookup.isValue(Type.getReturnType(method))).isTrue();
             assertThat(method.getName().equals("equals")
                             || Arrays.stream(method.getParameterTypes())
-                                    .allMatch(type -> Library.isValue(Type.getType(type))))
+                                    .allMatch(type -> LibraryMethodLookup.isValue(Type.getType(type))))
                     .isTrue();
         });
     }
@@ -69,6 +69,6 @@ class ValuesTest {
                 .isFalse();
         assertThat(isMethod(String.class, "getChars", "(II[CI)V")).isFalse();
         assertThat(isMethod(BigInteger.class, "signum", "()I")).isFalse();
-        assertThat(Library.isValue(Type.getType(BigInteger.class))).isFalse();
+        assertThat(LibraryMethodLookup.isValue(Type.getType(BigInteger.class))).isFalse();
     }
 }

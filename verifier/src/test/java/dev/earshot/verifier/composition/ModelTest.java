@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Sequencing;
+import dev.earshot.verifier.transition.SequenceFacts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class ModelTest {
             .orElseThrow()
             .model();
 
-    private RoundSystem copied(Sequencing sequencing) {
+    private RoundSystem copied(SequenceFacts sequencing) {
         RoundSystem it = sequence;
         return new RoundSystem(
                 it.name(),
@@ -43,7 +43,8 @@ class ModelTest {
 
     @Test
     void a_copy_keeps_every_obligation_and_another_order_of_rounds_is_another_system() {
-        RoundSystem withoutOpening = copied(Sequencing.of(0, sequence.rounds().size(), List.of()));
+        RoundSystem withoutOpening =
+                copied(SequenceFacts.of(0, sequence.rounds().size(), List.of()));
 
         assertThat(obligations(copied(sequence.sequencing()))).isEqualTo(obligations(sequence));
         assertThat(obligations(withoutOpening)).isNotEqualTo(obligations(sequence));
@@ -57,7 +58,7 @@ class ModelTest {
         assertThat(sequence.view().model()).isEqualTo(sequence);
         assertThat(sequence.view().unguided().model()).isEqualTo(sequence.unguided());
         assertThat(Obligations.of(sequence))
-                .anyMatch(it -> it.origin() != Origin.STATEMENT)
+                .anyMatch(it -> it.origin() != OperationOrigin.STATEMENT)
                 .allMatch(it -> it.view().model().equals(it));
     }
 }

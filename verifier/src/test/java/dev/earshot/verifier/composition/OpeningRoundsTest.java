@@ -1,8 +1,8 @@
 package dev.earshot.verifier.composition;
 
-import static dev.earshot.verifier.composition.Outcomes.claims;
-import static dev.earshot.verifier.composition.Outcomes.text;
-import static dev.earshot.verifier.composition.Outcomes.verified;
+import static dev.earshot.verifier.composition.ReportOutcomes.claims;
+import static dev.earshot.verifier.composition.ReportOutcomes.text;
+import static dev.earshot.verifier.composition.ReportOutcomes.verified;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Consensus;

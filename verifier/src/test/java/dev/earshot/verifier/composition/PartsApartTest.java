@@ -11,7 +11,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.Side;
+import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
@@ -144,8 +144,8 @@ class PartsApartTest {
     void a_proof_for_any_value_is_not_used_for_options() {
         Protocol<Uncounted> whole = Protocol.of(Uncounted::new);
 
-        assertThat(new SequenceRule<>(
-                                whole, Reader.create().read(whole).orElseThrow().model(), Side.SECOND)
+        assertThat(new SequentialCompositionRule<>(
+                                whole, Reader.create().read(whole).orElseThrow().model(), SequenceSide.SECOND)
                         .obstacle())
                 .hasValue("it takes every value to count in distinct(), and an empty Optional does not");
     }
@@ -196,7 +196,7 @@ class PartsApartTest {
                 .asString()
                 .startsWith("PartsApartTest.java:")
                 .contains("Integer.reverse")
-                .doesNotContain("Joint");
+                .doesNotContain("SequenceDriver");
     }
 
     static final class Counting extends Sequence<Integer, Integer, Outer, Counter<Integer>> {

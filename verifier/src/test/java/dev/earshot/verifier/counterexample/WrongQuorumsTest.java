@@ -64,7 +64,7 @@ class WrongQuorumsTest {
 
     private static Schedule refuting(Protocol<?> protocol) {
         Trace run = Objects.requireNonNull(
-                UnreadCode.search(protocol, Set.of(), () -> false).runs().get("agreement"));
+                SamplingFallback.search(protocol, Set.of(), () -> false).runs().get("agreement"));
 
         assertThat(Trace.execute(protocol.withParameters(run.schedule().parameters()), run.schedule())
                         .violation())

@@ -11,10 +11,10 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.SecondSolver;
 import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.PlantedMisreading;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
@@ -23,10 +23,10 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.Decision;
 import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.ProofContext;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.ProtocolCode;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -103,8 +103,8 @@ class RequiredCheckTest {
         }
     }
 
-    private final Scheduler scheduler = new Scheduler(1, (done, total, task) -> {});
-    private final Results results = new Results(ProofStore.none(), () -> false);
+    private final VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {});
+    private final TaskResultCache results = new TaskResultCache(ProofStore.none(), () -> false);
 
     // a verification without a fault, of which a test replaces one thing
     private Protocol<Listener> protocol = Protocol.of(Listener::new);
@@ -113,7 +113,7 @@ class RequiredCheckTest {
             protocol,
             reading.read().orElseThrow().model(),
             reading.orElseThrow().model(),
-            new ProtocolCode(protocol),
+            new ProtocolCodeDigests(protocol),
             results,
             scheduler,
             setup(SecondSolver.Answer.UNSATISFIABLE));
@@ -126,7 +126,7 @@ class RequiredCheckTest {
         scheduler.close();
     }
 
-    private static Backend.Setup setup(SecondSolver.Answer always) {
+    private static VerificationBackend.Setup setup(SecondSolver.Answer always) {
         SecondSolver second = new SecondSolver() {
             @Override
             public String name() {
@@ -138,13 +138,13 @@ class RequiredCheckTest {
                 return Collections.nCopies(scripts.size(), always);
             }
         };
-        return new Backend.Setup(
+        return new VerificationBackend.Setup(
                 ToyBudget.options().validating(200),
                 Progress.none(),
                 Reader.create(),
                 ProofStore.none(),
                 Optional.of(second),
-                Backend.Inference.OFF,
+                VerificationBackend.InferenceMode.OFF,
                 Optional.empty());
     }
 

@@ -20,9 +20,9 @@ import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,8 +89,8 @@ class SmallGroupExplorationsTest {
     }
 
     private static List<Report.Explored> met(Instances<?> instances, List<Integer> smallest, String... proved) {
-        try (Scheduler scheduler = new Scheduler(2, (done, total, task) -> {})) {
-            Results none = new Results(ProofStore.none(), () -> false);
+        try (VerificationScheduler scheduler = new VerificationScheduler(2, (done, total, task) -> {})) {
+            TaskResultCache none = new TaskResultCache(ProofStore.none(), () -> false);
             return new SmallGroupExplorations<>(
                             new AllowedGroups<>(instances, smallest, n -> Optional.empty()),
                             ProvedClaims.of(List.of(proved)),

@@ -18,8 +18,8 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
-import dev.earshot.verifier.independence.Clocks;
 import dev.earshot.verifier.independence.Phases;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -93,7 +93,7 @@ class ClocksTest {
                 .plain();
         List<int[]> initial = new ArrayList<>();
         InitialStates.each(plan, LocalStep.of(plan), state -> initial.add(state.clone()));
-        Clocks clocks = Phases.of(protocol, 1, Set.of(), () -> {}).clocks();
+        TimestampAbstraction clocks = Phases.of(protocol, 1, Set.of(), () -> {}).clocks();
         return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial);
     }
 

@@ -14,8 +14,8 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
-import dev.earshot.verifier.independence.Clocks;
 import dev.earshot.verifier.independence.Phases;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +128,8 @@ class TimestampsTest {
                         all.plan().clocks()));
     }
 
-    private static <P extends RoundProcess<?, ?>> Set<String> states(Searches.Done<P> done, Clocks clocks) {
+    private static <P extends RoundProcess<?, ?>> Set<String> states(
+            Searches.Done<P> done, TimestampAbstraction clocks) {
         SearchSpace<P> plan = done.plan();
         PhaseClocks<P> normal = new PhaseClocks<>(plan, clocks);
         Set<String> states = new HashSet<>();
@@ -147,20 +148,22 @@ class TimestampsTest {
         Protocol<?> protocol = compiled(List.of(
                         List.of("int t = -1", "t", "t = phase()", "phase() % 2 == 0 ? t == 2 : phase() - t > 2")))
                 .get(0);
-        Clocks right = Phases.of(protocol, 1, Set.of(), () -> {}).clocks();
+        TimestampAbstraction right = Phases.of(protocol, 1, Set.of(), () -> {}).clocks();
 
         assertThat(List.of(right.early(), right.recent(), right.period())).containsExactly(2, 3, 2);
         assertThat(passesTrial(protocol, right)).isTrue();
         for (int[] wrong : new int[][] {{1, 3, 2}, {2, 1, 2}, {2, 3, 1}}) {
             assertThat(passesTrial(
                             protocol,
-                            new Clocks(right.fields(), right.scales(), wrong[0], wrong[1], 0, wrong[2], false)))
+                            new TimestampAbstraction(
+                                    right.fields(), right.scales(), wrong[0], wrong[1], 0, wrong[2], false)))
                     .as(Arrays.toString(wrong))
                     .isFalse();
         }
     }
 
-    private static <P extends RoundProcess<?, ?>> boolean passesTrial(Protocol<P> protocol, Clocks clocks) {
+    private static <P extends RoundProcess<?, ?>> boolean passesTrial(
+            Protocol<P> protocol, TimestampAbstraction clocks) {
         SearchSpace<P> plan = new Searches<>(
                         Setup.of(protocol, ExplorationOptions.of(1).withRounds(2)))
                 .run()

@@ -11,7 +11,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.verifier.bytecode.BoundedReading;
+import dev.earshot.verifier.bytecode.BudgetedReader;
 import dev.earshot.verifier.explore.answer.Continuation;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.answer.FairCycle;
@@ -209,7 +209,7 @@ class UnreadUsesTest {
     @Test
     void a_key_with_its_own_hash_code_is_refused() {
         for (Protocol<?> each : List.of(Protocol.of(Adds::new), Protocol.of(Distinguishes::new))) {
-            assertThat(BoundedReading.of(each, () -> {}).refusals().toString())
+            assertThat(BudgetedReader.of(each, () -> {}).refusals().toString())
                     .contains("of values of Ballot, which has a hashCode of its own; leave that hashCode out");
             assertThat(Explorer.explore(each, ALONE)).isInstanceOf(Exploration.NotRefuted.class);
         }

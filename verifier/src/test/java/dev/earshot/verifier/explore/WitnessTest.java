@@ -19,7 +19,8 @@ class WitnessTest {
             .resideInAnyPackage("dev.earshot.verifier.explore..", "dev.earshot.verifier.independence")
             // what shows from the relation that phases are used as clocks only
             .and()
-            .haveNameNotMatching(".*\\.independence\\.(Certainty|Clocks|Magnitudes|Phases|PhaseUse|Readings)(\\$.*)?")
+            .haveNameNotMatching(
+                    ".*\\.independence\\.(IntervalAnalysis|TimestampAbstraction|PhaseGrowthAnalysis|Phases|PhaseUse|TranslationCache)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(

@@ -26,7 +26,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.Witnessed;
+import dev.earshot.verifier.obligation.WitnessInstantiation;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -330,7 +330,7 @@ class GuidanceTest {
         assertThat(system.claims()).hasSameSizeAs(shapes);
         for (GuidedClaim claim : system.claims()) {
             Term plain = claim.at().get(0).formula();
-            Term goal = Witnessed.goal(claim, claim.at().get(0));
+            Term goal = WitnessInstantiation.goal(claim, claim.at().get(0));
             Sequent same = new Sequent(claim.name(), List.of(), new Labelled("same", Terms.eq(plain, goal)));
             assertThat(goal).as(claim.name()).isNotEqualTo(plain);
             assertThat(prover.refute(same, 3)).as(claim.name()).isInstanceOf(SearchResult.None.class);

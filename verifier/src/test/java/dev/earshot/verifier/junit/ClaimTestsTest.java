@@ -3,7 +3,7 @@ package dev.earshot.verifier.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.report.RandomReports;
@@ -135,7 +135,7 @@ class ClaimTestsTest {
             Map<String, Throwable> thrown = run(tests.stream());
 
             if (isWhole) {
-                boolean asksSomething = !expected.isEmpty() || !Accounting.claimsNothing(report);
+                boolean asksSomething = !expected.isEmpty() || !ClaimAccounting.claimsNothing(report);
                 assertThat(failed(thrown).isEmpty()).as("seed " + seed).isEqualTo(open.isEmpty() && asksSomething);
             }
             for (String name : open.stream().filter(thrown::containsKey).toList()) {

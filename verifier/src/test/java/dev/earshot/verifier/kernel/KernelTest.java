@@ -65,7 +65,7 @@ class KernelTest {
     }
 
     private static void assertRefused(String why, Supplier<?> rule) {
-        assertThatThrownBy(rule::get).isInstanceOf(RuleException.class).hasMessage(why);
+        assertThatThrownBy(rule::get).isInstanceOf(SideConditionException.class).hasMessage(why);
     }
 
     /** Whether, in each of many random structures, some process w makes the formula true for all its variables. */
@@ -128,8 +128,8 @@ class KernelTest {
 
     @Test
     void double_counting_is_true_and_needs_each_of_its_cases() {
-        Apply cases =
-                (Apply) kernel.lemma(new Pairs(P, a(P), Q, b(Q), RELATED, K)).formula();
+        Apply cases = (Apply) kernel.lemma(new DoubleCountingLemma(P, a(P), Q, b(Q), RELATED, K))
+                .formula();
 
         assertTrueAndTight(cases);
         assertThat(cases.arguments())
@@ -140,8 +140,12 @@ class KernelTest {
 
     @Test
     void the_lemmas_of_the_ring_are_true_and_not_of_a_smaller_one() {
-        assertThat(List.of(Ring.position(P), Ring.laps(I), Ring.distance(I, K), Ring.prefix(K)))
-                .map(Ring::formula)
+        assertThat(List.of(
+                        RingPositionLemma.position(P),
+                        RingPositionLemma.laps(I),
+                        RingPositionLemma.distance(I, K),
+                        RingPositionLemma.prefix(K)))
+                .map(RingPositionLemma::formula)
                 .allMatch(KernelTest::holds)
                 .noneMatch(it -> holds(Rewriting.replace(
                         it,
@@ -160,7 +164,7 @@ class KernelTest {
 
     @Test
     void a_ground_step_identifies_binders_only_up_to_their_bound_variables() {
-        List<Fact> given = List.of(kernel.premise(exists(P, a(P))));
+        List<DerivedFact> given = List.of(kernel.premise(exists(P, a(P))));
 
         assertThat(kernel.ground(exists(Q, a(Q)), given).steps()).isEmpty();
         assertThat(List.of(
@@ -173,7 +177,7 @@ class KernelTest {
 
     @Test
     void a_fact_keeps_the_ground_steps_of_those_that_it_is_made_from() {
-        Fact wrong = kernel.substitute(kernel.ground(a(P), List.of()), Map.of(P, W));
+        DerivedFact wrong = kernel.substitute(kernel.ground(a(P), List.of()), Map.of(P, W));
 
         assertThat(kernel.certify(kernel.ground(a(W), List.of(wrong)), a(W))).containsExactly(not(a(P)));
         assertRefused("another formula was derived", () -> kernel.certify(wrong, a(P)));
@@ -181,7 +185,7 @@ class KernelTest {
 
     @Test
     void a_fact_of_another_proof_is_refused() {
-        Fact foreign = new Kernel(List.of(Literal.FALSE)).premise(Literal.FALSE);
+        DerivedFact foreign = new Kernel(List.of(Literal.FALSE)).premise(Literal.FALSE);
 
         assertRefused("a fact is of another proof", () -> kernel.ground(Literal.FALSE, List.of(foreign)));
         assertRefused("a fact is of another proof", () -> kernel.substitute(foreign, Map.of()));
@@ -234,11 +238,13 @@ class KernelTest {
                 "only processes are finitely many", () -> kernel.extreme(use("m", Sort.INT), I, Literal.TRUE, I, true));
         assertRefused("no sum over processes", () -> kernel.count(W, sub(n(), integer(2)), 0, List.of()));
         assertRefused("no sum over processes", () -> kernel.count(W, use("f", Sort.INT), 0, List.of()));
-        assertRefused("pairs need two variables", () -> new Pairs(P, a(W), P, b(W), RELATED, K));
-        assertRefused("a set depends on a member of the other", () -> new Pairs(P, RELATED, Q, b(Q), RELATED, K));
+        assertRefused("pairs need two variables", () -> new DoubleCountingLemma(P, a(W), P, b(W), RELATED, K));
+        assertRefused(
+                "a set depends on a member of the other",
+                () -> new DoubleCountingLemma(P, RELATED, Q, b(Q), RELATED, K));
         assertRefused(
                 "the number of partners depends on a member",
-                () -> new Pairs(P, a(P), Q, b(Q), RELATED, count(Q, RELATED)));
+                () -> new DoubleCountingLemma(P, a(P), Q, b(Q), RELATED, count(Q, RELATED)));
     }
 
     @Test

@@ -8,7 +8,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.inference.search.Restored;
+import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +52,7 @@ class LemmaNamesTest {
             Reader.create().read(protocol).orElseThrow().model();
 
     private String name(String formula) {
-        Restored read = new Restored(protocol, system);
+        RestoredLemmas read = new RestoredLemmas(protocol, system);
         assertThat(new LemmaText(protocol, system).read("earshot-lemmas 1\nalways " + formula, read))
                 .isEmpty();
         return read.invariants().get(0).claim().name();

@@ -8,8 +8,8 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.inference.search.Restored;
-import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ class LemmaTextTest {
     private final RoundSystem system =
             Reader.create().read(protocol).orElseThrow().model();
     private final LemmaText format = new LemmaText(protocol, system);
-    private final Restored read = new Restored(protocol, system);
+    private final RestoredLemmas read = new RestoredLemmas(protocol, system);
 
     private static String frozen() throws IOException {
         return Files.readString(Path.of("src/test/resources/dev/earshot/verifier/lemmas/version-1.lemmas"));
@@ -73,9 +73,9 @@ class LemmaTextTest {
         assertThat(format.read(frozen(), read)).isEmpty();
 
         String written = format.write(
-                read.invariants().stream().map(Search.Invariant::claim).toList(),
+                read.invariants().stream().map(InvariantSearch.Invariant::claim).toList(),
                 read.steps().stream()
-                        .map(it -> new Restored.Step(it.termination(), it.link(), it.formula()))
+                        .map(it -> new RestoredLemmas.Step(it.termination(), it.link(), it.formula()))
                         .toList());
 
         assertThat(lemmas(written)).isEqualTo(lemmas(frozen()));
@@ -125,7 +125,7 @@ class LemmaTextTest {
             StringBuilder damaged = new StringBuilder(text);
             damaged.setCharAt(
                     random.nextInt(text.indexOf("always"), text.length()), "() \"?;0-p\n".charAt(random.nextInt(10)));
-            Restored rest = new Restored(protocol, system);
+            RestoredLemmas rest = new RestoredLemmas(protocol, system);
 
             format.read(damaged.toString(), rest);
 

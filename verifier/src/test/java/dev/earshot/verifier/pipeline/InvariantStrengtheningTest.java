@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.proof.InferredLemmas;
 import dev.earshot.verifier.proof.ProofContext;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.ProtocolCode;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
 import dev.earshot.verifier.store.StoredTerm;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
@@ -54,23 +54,23 @@ class InvariantStrengtheningTest {
     }
 
     private static DecidedSystem<Fuse> proved(Protocol<Fuse> protocol, InferredLemmas lemmas) {
-        Backend.Setup setup = new Backend.Setup(
+        VerificationBackend.Setup setup = new VerificationBackend.Setup(
                 ToyBudget.options(),
                 Progress.none(),
                 Reader.create(),
                 ProofStore.none(),
                 Optional.empty(),
-                Backend.Inference.PROVE,
+                VerificationBackend.InferenceMode.PROVE,
                 Optional.empty());
         RoundSystem system =
                 Reader.create().read(protocol).system().orElseThrow().model();
-        try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
+        try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
             ProofContext<Fuse> stated = new ProofContext<>(
                     protocol,
                     system,
                     system,
-                    new ProtocolCode(protocol),
-                    new Results(setup.store(), () -> false),
+                    new ProtocolCodeDigests(protocol),
+                    new TaskResultCache(setup.store(), () -> false),
                     scheduler,
                     setup);
             return new InvariantStrengthening<>(

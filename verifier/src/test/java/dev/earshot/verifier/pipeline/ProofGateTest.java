@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Place;
@@ -13,6 +12,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.crosscheck.CheckCoverage;
@@ -21,10 +21,10 @@ import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
 import dev.earshot.verifier.crosscheck.RequiredCheck;
 import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -110,23 +110,23 @@ class ProofGateTest {
                 Protocol.of(Fuse::new, spec -> spec.invariant("ever young", g -> g.forAll(p -> p.age == 0)));
         Options options = ToyBudget.options();
         ProofStore store = ProofStore.inMemory();
-        Backend.Setup setup = new Backend.Setup(
+        VerificationBackend.Setup setup = new VerificationBackend.Setup(
                 options,
                 Progress.none(),
                 Reader.create(),
                 store,
                 Optional.empty(),
-                Backend.Inference.OFF,
+                VerificationBackend.InferenceMode.OFF,
                 Optional.empty());
-        try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
-            Results forger = new Results(store, () -> false);
+        try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
+            TaskResultCache forger = new TaskResultCache(store, () -> false);
             ReadProtocol<Fuse> read =
                     new ReadProtocol<>(protocol, setup.reader().read(protocol), setup, forger, scheduler);
             ProofModel.of(read, List.of(), Set.of(), new Verifier()::verify)
                     .withObligations()
                     .obligations
                     .forEach(each -> forger.ofProof(each, options.proving(), Patience.WHOLE)
-                            .keep(new Results.Proof(0, 0)));
+                            .keep(new TaskResultCache.Proof(0, 0)));
         }
 
         assertThatThrownBy(() -> new Verifier(options, Progress.none(), Reader.create(), store).verify(protocol))

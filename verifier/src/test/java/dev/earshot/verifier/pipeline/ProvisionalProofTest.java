@@ -22,16 +22,16 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,17 +122,17 @@ class ProvisionalProofTest {
                 0,
                 List.of(provedAndRefuted()),
                 List.of(),
-                Origin.STATEMENT,
+                OperationOrigin.STATEMENT,
                 List.of());
         AtomicBoolean wasProved = new AtomicBoolean();
-        try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
+        try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
             Prover prover = scheduler.prover(options.proving());
             ObligationProver proofs = new ObligationProver(
                     new Session(system, prover),
                     prover,
                     List.of(planted),
                     options,
-                    new Results(store, () -> false),
+                    new TaskResultCache(store, () -> false),
                     scheduler,
                     new Counterexamples<>(Instances.of(protocol).loader(), system)::execute,
                     new Culprits(system),
@@ -142,7 +142,7 @@ class ProvisionalProofTest {
             assertThat(proofs.attempt(() -> {}, all -> wasProved.set(true))).isEmpty();
         }
         assertThat(wasProved).isTrue();
-        assertThat(new Results(store, () -> false)
+        assertThat(new TaskResultCache(store, () -> false)
                         .ofProof(planted, options.proving(), Patience.WHOLE)
                         .find())
                 .isEmpty();

@@ -17,7 +17,7 @@ import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -76,7 +76,10 @@ class ExtremeProtocolsTest {
     @Test
     void the_premises_of_protocols_over_all_types_hold() throws Exception {
         assertOfAll(
-                Subject::typed, Long.getLong("seeds.first", 0), Integer.getInteger("seeds.count", 100), protocol -> {
+                GeneratedProtocol::typed,
+                Long.getLong("seeds.first", 0),
+                Integer.getInteger("seeds.count", 100),
+                protocol -> {
                     Reading reading = Reader.create().read(protocol);
                     reading.system()
                             .map(TransitionSystem::model)
@@ -87,31 +90,32 @@ class ExtremeProtocolsTest {
     }
 
     private void assertAgreement(long first, int count) throws Exception {
-        assertOfAll(Subject::extreme, first, count, this::compare);
+        assertOfAll(GeneratedProtocol::extreme, first, count, this::compare);
 
         assertThat(tally.get("proved")).isGreaterThan(count / 10);
         assertThat(tally.get("broken")).isGreaterThan(count / 10);
     }
 
-    private void assertOfAll(LongFunction<Subject> generator, long first, int count, Consumer<Protocol<?>> check)
+    private void assertOfAll(
+            LongFunction<GeneratedProtocol> generator, long first, int count, Consumer<Protocol<?>> check)
             throws Exception {
-        List<Subject> subjects = LongStream.range(first, first + count)
+        List<GeneratedProtocol> subjects = LongStream.range(first, first + count)
                 .mapToObj(generator)
                 .filter(it -> it.refusedFor().isEmpty())
                 .toList();
         List<Path> sources = new ArrayList<>();
-        for (Subject subject : subjects) {
+        for (GeneratedProtocol subject : subjects) {
             sources.add(Files.writeString(folder.resolve(subject.name() + ".java"), subject.source()));
         }
         ClassLoader classes = Compilers.javac(sources, folder, "-encoding", "UTF-8");
-        List<Campaign.Failure> failures = new ArrayList<>();
-        for (Subject subject : subjects) {
+        List<FuzzingCampaign.Failure> failures = new ArrayList<>();
+        for (GeneratedProtocol subject : subjects) {
             Class<?> type = classes.loadClass(subject.name());
             Map<String, Integer> parameters =
                     subject.parameters().stream().collect(Collectors.toMap(it -> it, it -> 0));
             Throwable fault = catchThrowable(() -> check.accept(Protocol.of(type, parameters)));
             if (fault != null) {
-                failures.add(new Campaign.Failure(subject, List.of(fault.toString())));
+                failures.add(new FuzzingCampaign.Failure(subject, List.of(fault.toString())));
             }
         }
         System.out.println(tally + ", " + failures.size() + " failures");
@@ -134,8 +138,8 @@ class ExtremeProtocolsTest {
         Reader reader = Reader.create();
         Reading reading = reader.read(protocol);
         Prover prover = new Prover(Settings.USUAL);
-        RoundSystem system =
-                RoutineInvariants.added(reader, protocol, reading.orElseThrow().model(), prover);
+        RoundSystem system = AuxiliaryInvariants.added(
+                reader, protocol, reading.orElseThrow().model(), prover);
         boolean isProved = Obligations.of(system).stream()
                 .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
         List<Integer> breaking = INPUTS.stream()

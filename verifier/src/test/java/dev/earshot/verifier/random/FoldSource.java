@@ -158,14 +158,14 @@ final class FoldSource {
 
     private FoldSource() {}
 
-    static Subject subject(long seed) {
+    static GeneratedProtocol subject(long seed) {
         String name = "Folds" + seed;
         SplittableRandom random = new SplittableRandom(seed);
         boolean stores = random.nextInt(4) == 0;
         String text = TEMPLATE.replace("NAME", name)
                 .replace("FIELDS", stores ? "LOCALS" : "")
                 .replace("UPDATE", stores ? "FILL EDIT USE" : "UPDATE");
-        return new Subject(seed, name, expand(GRAMMAR, text, random), List.of(), Optional.empty());
+        return new GeneratedProtocol(seed, name, expand(GRAMMAR, text, random), List.of(), Optional.empty());
     }
 
     static Map.Entry<String, List<String>> rule(String name, String... alternatives) {

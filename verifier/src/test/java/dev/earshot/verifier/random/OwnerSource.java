@@ -126,9 +126,9 @@ final class OwnerSource {
 
     private OwnerSource() {}
 
-    static Subject subject(long seed) {
+    static GeneratedProtocol subject(long seed) {
         String name = "Owner" + seed;
         String text = FoldSource.expand(GRAMMAR, TEMPLATE.replace("NAME", name), new SplittableRandom(seed));
-        return new Subject(seed, name, text, List.of(), Optional.empty());
+        return new GeneratedProtocol(seed, name, text, List.of(), Optional.empty());
     }
 }

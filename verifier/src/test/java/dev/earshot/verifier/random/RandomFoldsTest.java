@@ -56,26 +56,27 @@ class RandomFoldsTest {
         assertEnginesAgree(ScalarSource::subject);
     }
 
-    private void assertEnginesAgree(LongFunction<Subject> source) throws Exception {
+    private void assertEnginesAgree(LongFunction<GeneratedProtocol> source) throws Exception {
         int count = Integer.getInteger("seeds.count", 20);
-        Campaign campaign = new Campaign(new Engines(), folder).run(source, Long.getLong("seeds.first", 0), count);
+        FuzzingCampaign campaign =
+                new FuzzingCampaign(new EnginesUnderTest(), folder).run(source, Long.getLong("seeds.first", 0), count);
 
         assertThat(campaign.failures).isEmpty();
         assertThat(campaign.count(Verdict.Proved.class)).as("%s", campaign).isGreaterThan(count);
         assertThat(2 * campaign.count(Verdict.Refuted.class)).as("%s", campaign).isGreaterThan(count);
     }
 
-    private void assertValid(LongFunction<Subject> source, long first, int count) throws Exception {
-        List<Subject> subjects =
+    private void assertValid(LongFunction<GeneratedProtocol> source, long first, int count) throws Exception {
+        List<GeneratedProtocol> subjects =
                 LongStream.range(first, first + count).mapToObj(source).toList();
         List<Path> sources = new ArrayList<>();
-        for (Subject subject : subjects) {
+        for (GeneratedProtocol subject : subjects) {
             sources.add(Files.writeString(folder.resolve(subject.name() + ".java"), subject.source()));
         }
         ClassLoader classes = Compilers.javac(sources, folder);
         List<String> failures = new ArrayList<>();
         int read = 0;
-        for (Subject subject : subjects) {
+        for (GeneratedProtocol subject : subjects) {
             Protocol<?> protocol = Protocol.of(classes.loadClass(subject.name()), Map.of());
             try {
                 Optional<RoundSystem> system =
@@ -83,7 +84,7 @@ class RandomFoldsTest {
                 system.ifPresent(it -> Validator.validate(protocol, it, subject.seed(), 80));
                 read += system.isPresent() ? 1 : 0;
             } catch (AssertionError | RuntimeException failure) {
-                failures.add(new Campaign.Failure(subject, List.of(failure.toString())).toString());
+                failures.add(new FuzzingCampaign.Failure(subject, List.of(failure.toString())).toString());
             }
         }
 

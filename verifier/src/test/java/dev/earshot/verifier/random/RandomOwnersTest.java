@@ -10,8 +10,8 @@ import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
+import dev.earshot.verifier.validation.WholeRunValidation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,8 +47,8 @@ class RandomOwnersTest {
     @Test
     void proofs_agree_with_explorations_and_runs() throws Exception {
         int count = Integer.getInteger("seeds.count", 24);
-        Campaign campaign =
-                new Campaign(new Engines(), folder).run(OwnerSource::subject, Long.getLong("seeds.first", 0), count);
+        FuzzingCampaign campaign = new FuzzingCampaign(new EnginesUnderTest(), folder)
+                .run(OwnerSource::subject, Long.getLong("seeds.first", 0), count);
 
         assertThat(campaign.failures).isEmpty();
         assertThat(campaign.count(Verdict.Proved.class)).as("%s", campaign).isGreaterThan(count);
@@ -56,18 +56,18 @@ class RandomOwnersTest {
     }
 
     private void assertSound(long first, int count) throws Exception {
-        List<Subject> subjects = LongStream.range(first, first + count)
+        List<GeneratedProtocol> subjects = LongStream.range(first, first + count)
                 .mapToObj(OwnerSource::subject)
                 .toList();
         List<Path> sources = new ArrayList<>();
-        for (Subject subject : subjects) {
+        for (GeneratedProtocol subject : subjects) {
             sources.add(Files.writeString(folder.resolve(subject.name() + ".java"), subject.source()));
         }
         ClassLoader classes = Compilers.javac(sources, folder);
-        List<Campaign.Failure> failures = new ArrayList<>();
+        List<FuzzingCampaign.Failure> failures = new ArrayList<>();
         int read = 0;
         int faulty = 0;
-        for (Subject subject : subjects) {
+        for (GeneratedProtocol subject : subjects) {
             Protocol<?> protocol = Protocol.of(classes.loadClass(subject.name()), Map.of());
             try {
                 Optional<RoundSystem> system =
@@ -80,10 +80,10 @@ class RandomOwnersTest {
                 } else if (system.isPresent()) {
                     read++;
                     Validator.validate(protocol, system.get(), subject.seed(), 20);
-                    new RunCase<>(protocol, system.get(), List.of()).drawn(3, 8, subject.seed(), 1_000_000);
+                    new WholeRunValidation<>(protocol, system.get(), List.of()).drawn(3, 8, subject.seed(), 1_000_000);
                 }
             } catch (AssertionError | RuntimeException failure) {
-                failures.add(new Campaign.Failure(subject, List.of(failure.toString())));
+                failures.add(new FuzzingCampaign.Failure(subject, List.of(failure.toString())));
             }
         }
 
@@ -93,7 +93,7 @@ class RandomOwnersTest {
     }
 
     private static boolean failsInARun(Protocol<?> protocol, long seed) {
-        Evidence evidence = new Evidence();
+        ExecutedRunEvidence evidence = new ExecutedRunEvidence();
         try {
             evidence.sample(protocol, 2, 3, 8, seed);
         } catch (ProtocolException shared) {

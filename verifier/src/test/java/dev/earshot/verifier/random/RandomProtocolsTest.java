@@ -29,20 +29,20 @@ class RandomProtocolsTest {
     @Tag("medium")
     @Test
     void the_engines_agree_on_protocols_over_all_types() throws Exception {
-        assertAgreement(Subject::typed, 0, 8);
+        assertAgreement(GeneratedProtocol::typed, 0, 8);
     }
 
     @Tag("medium")
     @Test
     void inference_survives_a_field_at_the_end_of_the_range_of_long() throws Exception {
-        assertThat(new Campaign(new Engines(), folder).run(Subject::typed, 526, 1).failures)
+        assertThat(new FuzzingCampaign(new EnginesUnderTest(), folder).run(GeneratedProtocol::typed, 526, 1).failures)
                 .isEmpty();
     }
 
     @Tag("slow")
     @Test
     void the_engines_agree_on_protocols_whose_claims_mirror_their_code() throws Exception {
-        assertAgreement(Subject::logical, 6, 3);
+        assertAgreement(GeneratedProtocol::logical, 6, 3);
     }
 
     /** An invariant, a start or a given condition that throws where its formula is true, and very many successors or lies. */
@@ -51,8 +51,8 @@ class RandomProtocolsTest {
     void the_engines_agree_on_protocols_whose_premises_throw_or_whose_states_abound() throws Exception {
         List<Long> seeds = List.of(6L, 203L, 465L, 481L, 533L, 608L, 649L, 662L, 1016L, 1045L, 1134L, 2088L);
 
-        Campaign campaign =
-                new Campaign(new Engines(), folder).run(i -> Subject.typed(seeds.get((int) i)), 0, seeds.size());
+        FuzzingCampaign campaign = new FuzzingCampaign(new EnginesUnderTest(), folder)
+                .run(i -> GeneratedProtocol.typed(seeds.get((int) i)), 0, seeds.size());
 
         assertThat(campaign.failures).isEmpty();
     }
@@ -60,60 +60,60 @@ class RandomProtocolsTest {
     @Tag("heavy")
     @Test
     void the_engines_agree_on_more_mirroring_protocols() throws Exception {
-        assertAgreement(Subject::logical, 6, 6);
+        assertAgreement(GeneratedProtocol::logical, 6, 6);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_protocols_over_all_types_from_seed_200() throws Exception {
-        assertAgreement(Subject::typed, 200, 150);
+        assertAgreement(GeneratedProtocol::typed, 200, 150);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_protocols_over_all_types_from_seed_350() throws Exception {
-        assertAgreement(Subject::typed, 350, 150);
+        assertAgreement(GeneratedProtocol::typed, 350, 150);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_protocols_over_all_types_from_seed_500() throws Exception {
-        assertAgreement(Subject::typed, 500, 150);
+        assertAgreement(GeneratedProtocol::typed, 500, 150);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_mirroring_protocols_from_seed_1000() throws Exception {
-        assertAgreement(Subject::logical, 1_000, 75);
+        assertAgreement(GeneratedProtocol::logical, 1_000, 75);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_mirroring_protocols_from_seed_1075() throws Exception {
-        assertAgreement(Subject::logical, 1_075, 75);
+        assertAgreement(GeneratedProtocol::logical, 1_075, 75);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_mirroring_protocols_from_seed_1150() throws Exception {
-        assertAgreement(Subject::logical, 1_150, 75);
+        assertAgreement(GeneratedProtocol::logical, 1_150, 75);
     }
 
     @Tag("heavy")
     @Test
     void the_engines_agree_on_mirroring_protocols_from_seed_1225() throws Exception {
-        assertAgreement(Subject::logical, 1_225, 75);
+        assertAgreement(GeneratedProtocol::logical, 1_225, 75);
     }
 
     /**
      * That many claims are proved and many refuted shows that the comparison is one. That runs confirm the refutations shows
      * that they would contradict a wrong proof. Seeds that are chosen by hand may be too few for such shares.
      */
-    private void assertAgreement(LongFunction<Subject> generator, long first, int usual) throws Exception {
+    private void assertAgreement(LongFunction<GeneratedProtocol> generator, long first, int usual) throws Exception {
         int count = Integer.getInteger("seeds.count", usual);
 
-        Campaign campaign =
-                new Campaign(new Engines(), folder).run(generator, Long.getLong("seeds.first", first), count);
+        FuzzingCampaign campaign = new FuzzingCampaign(new EnginesUnderTest(), folder)
+                .run(generator, Long.getLong("seeds.first", first), count);
 
         assertThat(campaign.failures).isEmpty();
         if (count >= usual) {
@@ -129,7 +129,7 @@ class RandomProtocolsTest {
     @Tag("medium")
     @Test
     void a_verifier_that_forgets_message_loss_is_caught() throws Exception {
-        Engines faulty = new Engines() {
+        EnginesUnderTest faulty = new EnginesUnderTest() {
             @Override
             Report verify(Protocol<?> protocol) {
                 return super.verify(withoutLoss(protocol));
@@ -142,7 +142,7 @@ class RandomProtocolsTest {
     @Tag("medium")
     @Test
     void an_explorer_that_forgets_message_loss_is_caught() throws Exception {
-        Engines faulty = new Engines() {
+        EnginesUnderTest faulty = new EnginesUnderTest() {
             @Override
             Exploration explore(Protocol<?> protocol, int n) {
                 return super.explore(withoutLoss(protocol), n);
@@ -153,18 +153,18 @@ class RandomProtocolsTest {
     }
 
     /** Tries protocols that have a claim about loss and assume nothing, until each of these faults is reported. */
-    private void assertCaught(Engines engines, String... faults) throws Exception {
-        List<Subject> subjects = LongStream.range(0, 100)
-                .mapToObj(Subject::typed)
+    private void assertCaught(EnginesUnderTest engines, String... faults) throws Exception {
+        List<GeneratedProtocol> subjects = LongStream.range(0, 100)
+                .mapToObj(GeneratedProtocol::typed)
                 .filter(subject -> subject.source().contains("g.heardCount(one) == g.n()"))
                 .filter(subject -> !subject.source().contains("spec.assume")
                         && subject.refusedFor().isEmpty())
                 .toList();
         List<String> missed = new ArrayList<>(List.of(faults));
-        Campaign campaign = new Campaign(engines, folder);
+        FuzzingCampaign campaign = new FuzzingCampaign(engines, folder);
 
         for (int i = 0; i < subjects.size() && !missed.isEmpty(); i++) {
-            campaign.run(Subject::typed, subjects.get(i).seed(), 1);
+            campaign.run(GeneratedProtocol::typed, subjects.get(i).seed(), 1);
             missed.removeIf(campaign.failures.toString()::contains);
         }
 

@@ -114,9 +114,9 @@ final class ScalarSource {
 
     private ScalarSource() {}
 
-    static Subject subject(long seed) {
+    static GeneratedProtocol subject(long seed) {
         String name = "Scalars" + seed;
         String source = FoldSource.expand(GRAMMAR, TEMPLATE.replace("NAME", name), new SplittableRandom(seed));
-        return new Subject(seed, name, source, List.of(), Optional.empty());
+        return new GeneratedProtocol(seed, name, source, List.of(), Optional.empty());
     }
 }

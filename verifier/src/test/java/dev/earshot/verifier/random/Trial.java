@@ -44,8 +44,8 @@ final class Trial {
         NOT_SAMPLED
     }
 
-    private final Subject subject;
-    private final Engines engines;
+    private final GeneratedProtocol subject;
+    private final EnginesUnderTest engines;
     private final SplittableRandom random;
     private final Map<String, ClaimReport> claims = new LinkedHashMap<>();
     private final Set<String> confirmed = new HashSet<>();
@@ -59,7 +59,7 @@ final class Trial {
     /** Why the protocol was refused; empty if it was not. */
     String refusal = "";
 
-    Trial(Subject subject, Engines engines) {
+    Trial(GeneratedProtocol subject, EnginesUnderTest engines) {
         this.subject = subject;
         this.engines = engines;
         this.random = new SplittableRandom(subject.seed());
@@ -123,16 +123,21 @@ final class Trial {
                         .anyMatch(assumption -> assumption.name().equals(violation.claim())))
                 .isPresent();
         counted.add(Event.REPLAYED);
-        Replay.fault(protocol, trace, !breaksAssumption)
+        TraceReplayCheck.fault(protocol, trace, !breaksAssumption)
                 .ifPresent(fault -> faults.add("a trace does not replay (" + source + "): " + fault));
     }
 
     private void compare(Protocol<?> protocol, int n) {
         String group = " (n=" + n + " " + protocol.parameters() + ")";
-        Evidence evidence = new Evidence();
+        ExecutedRunEvidence evidence = new ExecutedRunEvidence();
         List<ClaimResult> explored = n <= 3 ? explore(protocol, n, evidence) : List.of();
         try {
-            evidence.sample(protocol, n, n <= 3 ? Engines.VALUES : Engines.VALUES + 1, RUNS, random.nextLong());
+            evidence.sample(
+                    protocol,
+                    n,
+                    n <= 3 ? EnginesUnderTest.VALUES : EnginesUnderTest.VALUES + 1,
+                    RUNS,
+                    random.nextLong());
         } catch (ProtocolException | IllegalArgumentException badInput) {
             counted.add(Event.NOT_SAMPLED);
         }
@@ -147,7 +152,7 @@ final class Trial {
         for (ClaimResult result : explored) {
             if (result.outcome() == ClaimResult.Outcome.HOLDS || result.outcome() == ClaimResult.Outcome.NOT_REACHED) {
                 counted.add(Event.HOLDS);
-                if (evidence.rounds().getOrDefault(result.claim(), Integer.MAX_VALUE) <= Engines.ROUNDS) {
+                if (evidence.rounds().getOrDefault(result.claim(), Integer.MAX_VALUE) <= EnginesUnderTest.ROUNDS) {
                     faults.add("explored, and contradicted by a random run: " + result.claim() + group);
                 }
                 Optional.ofNullable(claims.get(result.claim()))
@@ -159,7 +164,7 @@ final class Trial {
         }
     }
 
-    private List<ClaimResult> explore(Protocol<?> protocol, int n, Evidence evidence) {
+    private List<ClaimResult> explore(Protocol<?> protocol, int n, ExecutedRunEvidence evidence) {
         Exploration exploration;
         try {
             exploration = engines.explore(protocol, n);
@@ -179,7 +184,7 @@ final class Trial {
     private static boolean isExplored(Protocol<?> protocol, int n, Schedule schedule) {
         return schedule.n() == n
                 && schedule.parameters().equals(protocol.parameters())
-                && schedule.rounds().size() <= Engines.ROUNDS
-                && new HashSet<>(protocol.inputs().domain(Engines.VALUES, n)).containsAll(schedule.inputs());
+                && schedule.rounds().size() <= EnginesUnderTest.ROUNDS
+                && new HashSet<>(protocol.inputs().domain(EnginesUnderTest.VALUES, n)).containsAll(schedule.inputs());
     }
 }

@@ -16,7 +16,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -147,14 +147,14 @@ class CounterexamplesKeptTest {
             return tasks.stream()
                     .anyMatch(task -> task instanceof Leaf leaf
                             ? Stream.of(
-                                            Encoding.WHOLE,
-                                            Encoding.TRIPLES,
-                                            Encoding.RICH,
-                                            Encoding.NARROW,
-                                            Encoding.QUORUMS,
-                                            Encoding.SIDES,
-                                            Encoding.SPARSE,
-                                            Encoding.SHALLOW)
+                                            ClauseEncoding.WHOLE,
+                                            ClauseEncoding.TRIPLES,
+                                            ClauseEncoding.RICH,
+                                            ClauseEncoding.NARROW,
+                                            ClauseEncoding.QUORUMS,
+                                            ClauseEncoding.SIDES,
+                                            ClauseEncoding.SPARSE,
+                                            ClauseEncoding.SHALLOW)
                                     .map(encoding -> meaning(Clauses.of(leaf, encoding), change))
                                     .allMatch(
                                             all -> PROVER.satisfiable("clauses", all, n) instanceof SearchResult.Found)

@@ -20,7 +20,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,7 +116,7 @@ class SequentsTest {
         Term wide = Terms.forAll(P, Terms.or(Terms.apply(near, P, P), Terms.forAll(three, some)));
         Sequent sequent = new Sequent("wide", List.of(new Labelled("wide", wide)), new Labelled("no", Literal.FALSE));
 
-        assertThat(Clauses.of(new Leaf(List.of(), sequent), Encoding.LEAN))
+        assertThat(Clauses.of(new Leaf(List.of(), sequent), ClauseEncoding.LEAN))
                 .filteredOn(clause -> clause.origin().equals("wide"))
                 .extracting(clause -> clause.variables().size())
                 .containsExactly(4, 1);

@@ -18,8 +18,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.senders.Senders;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.senders.SenderCountBounds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -97,9 +97,9 @@ class SetAxiomsTest {
     @Tag("medium")
     @Test
     void every_axiom_of_all_sets_holds_of_random_sets() {
-        List<Clause> axioms = SetAxioms.ofAllSets(Encoding.RICH);
+        List<Clause> axioms = SetAxioms.ofAllSets(ClauseEncoding.RICH);
 
-        axioms.addAll(SetAxioms.ofAllSets(Encoding.TRIPLES));
+        axioms.addAll(SetAxioms.ofAllSets(ClauseEncoding.TRIPLES));
         assertThat(axioms.stream().map(Clause::origin).distinct()).hasSize(16);
         for (long seed = 0; seed < 100; seed++) {
             Structure structure = random(seed);
@@ -113,10 +113,11 @@ class SetAxiomsTest {
 
     @Test
     void the_tiers_that_go_by_senders_have_no_other_axioms_of_all_sets() {
-        Stream<String> known = SetAxioms.ofAllSets(Encoding.LEAN).stream()
+        Stream<String> known = SetAxioms.ofAllSets(ClauseEncoding.LEAN).stream()
                 .map(it -> it.formula().toString());
 
-        assertThat(Stream.of(Encoding.SENDERS, Encoding.NARROW).flatMap(tier -> SetAxioms.ofAllSets(tier).stream()))
+        assertThat(Stream.of(ClauseEncoding.SENDERS, ClauseEncoding.NARROW)
+                        .flatMap(tier -> SetAxioms.ofAllSets(tier).stream()))
                 .extracting(it -> it.formula().toString())
                 .isSubsetOf(known.toList());
     }
@@ -132,7 +133,8 @@ class SetAxiomsTest {
         Term fewLie = Terms.le(Terms.count(q, Terms.and(apply(FLAG, q), apply(HO, q, q))), Terms.integer(1));
         Term manyAreHeard = Terms.le(Terms.integer(2), Terms.count(q, apply(HO, q, q)));
         Sets sets = new Sets(
-                Encoding.NARROW, new Senders(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()));
+                ClauseEncoding.NARROW,
+                new SenderCountBounds(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()));
         counts().forEach(sets::withoutCounts);
         sets.withoutCounts(Terms.count(q, Terms.and(apply(HO, p, q), Terms.eq(apply(SAID, p, q), apply(X, p)))));
         sets.withoutCounts(Terms.count(q, Terms.eq(apply(X_AFTER, q), apply(X, p))));
@@ -211,7 +213,7 @@ class SetAxiomsTest {
 
     @Test
     void what_is_said_of_the_sets_of_counts_holds() {
-        Sets sets = new Sets(Encoding.LEAN, Senders.unaltered());
+        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered());
         for (Term count : counts()) {
             sets.withoutCounts(count);
         }
@@ -256,7 +258,7 @@ class SetAxiomsTest {
 
     /** What is said of members where a size is compared with a small number, with other numbers in it if asked for. */
     private static List<Term> few(int off) {
-        Sets sets = new Sets(Encoding.LEAN, Senders.unaltered());
+        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered());
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("q", Sort.PID);
         Term alike = Terms.count(q, Terms.eq(apply(X, q), apply(X, p)));
@@ -304,7 +306,7 @@ class SetAxiomsTest {
 
     @Test
     void counts_that_differ_in_parameters_share_a_set() {
-        Sets sets = new Sets(Encoding.LEAN, Senders.unaltered());
+        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered());
         Var q = Var.fresh("q", Sort.PID);
         Var r = Var.fresh("r", Sort.PID);
         Var p = Var.fresh("p", Sort.PID);

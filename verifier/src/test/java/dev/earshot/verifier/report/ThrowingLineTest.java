@@ -88,7 +88,7 @@ class ThrowingLineTest {
         assertThat(defined.verdict()).isInstanceOf(Verdict.Refuted.class);
         assertThat(open).hasSize(2);
         assertThat(open.get(0).name()).contains("min(");
-        assertThat(Causes.where(defined))
+        assertThat(RootCauses.where(defined))
                 .isEqualTo(new Place(
                         Picking.Only.class.getName(),
                         "ThrowingLineTest.java",

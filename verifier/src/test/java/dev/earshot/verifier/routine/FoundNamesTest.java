@@ -40,7 +40,7 @@ class FoundNamesTest {
         Protocol<Following> protocol = Protocol.of(Following::new, claims);
         RoundSystem system =
                 Reader.create().read(protocol).orElseThrow().model().withClaims(asked);
-        return RoutineInvariants.added(Reader.create(), protocol, system, new Prover(Settings.USUAL))
+        return AuxiliaryInvariants.added(Reader.create(), protocol, system, new Prover(Settings.USUAL))
                 .presence()
                 .stream()
                 .map(GuidedClaim::name)

@@ -18,10 +18,10 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.obligation.Cell;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.obligation.StateCell;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -105,7 +105,7 @@ class PremiseOrderTest {
 
     private static boolean isProved(Protocol<?> protocol) {
         Prover prover = new Prover(Settings.USUAL);
-        return Obligations.of(GivenInputs.assumed(
+        return Obligations.of(InputPreconditions.assumed(
                         protocol, Reader.create().read(protocol).orElseThrow().model()))
                 .stream()
                 .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
@@ -172,14 +172,15 @@ class PremiseOrderTest {
     }
 
     /** Checks the premises with a fault planted in the obligations of one origin. */
-    private static int steps(Protocol<?> protocol, Origin origin, BiFunction<RoundSystem, Sequent, Sequent> fault) {
+    private static int steps(
+            Protocol<?> protocol, OperationOrigin origin, BiFunction<RoundSystem, Sequent, Sequent> fault) {
         Reading reading = Reader.create().read(protocol);
         RoundSystem system = reading.orElseThrow().model();
         return steps(
                 protocol,
                 reading.read().orElseThrow().model(),
                 system,
-                Obligations.of(GivenInputs.assumed(protocol, system)).stream()
+                Obligations.of(InputPreconditions.assumed(protocol, system)).stream()
                         .map(each -> each.origin() == origin
                                 ? Obligations.rewritten(each, it -> fault.apply(system, it))
                                 : each)
@@ -189,8 +190,10 @@ class PremiseOrderTest {
     @Tag("medium")
     @Test
     void true_premises_pass() {
-        assertThat(steps(TICKET, Origin.INIT, (system, sequent) -> sequent)).isEqualTo(200);
-        assertThat(steps(ALTERED, Origin.SEND, (system, sequent) -> sequent)).isEqualTo(200);
+        assertThat(steps(TICKET, OperationOrigin.INIT, (system, sequent) -> sequent))
+                .isEqualTo(200);
+        assertThat(steps(ALTERED, OperationOrigin.SEND, (system, sequent) -> sequent))
+                .isEqualTo(200);
     }
 
     @Test
@@ -204,16 +207,19 @@ class PremiseOrderTest {
 
     @Test
     void steps_catch_a_goal_that_excuses_an_overflow() {
-        assertThatThrownBy(() -> steps(TICKET, Origin.INIT, (system, it) -> it.withGoal("excused", Literal.TRUE)))
+        assertThatThrownBy(
+                        () -> steps(TICKET, OperationOrigin.INIT, (system, it) -> it.withGoal("excused", Literal.TRUE)))
                 .hasMessageContaining("INIT throws or overflows, and no goal is false");
-        assertThatThrownBy(() -> steps(ALTERED, Origin.SEND, (system, it) -> it.withGoal("excused", Literal.TRUE)))
+        assertThatThrownBy(() ->
+                        steps(ALTERED, OperationOrigin.SEND, (system, it) -> it.withGoal("excused", Literal.TRUE)))
                 .hasMessageContaining("SEND throws or overflows, and no goal is false");
     }
 
     @Test
     void steps_catch_the_range_of_what_arrives_as_a_premise_of_send() {
-        assertThatThrownBy(() -> steps(ALTERED, Origin.SEND, (system, it) -> {
-                    Cell message = Cell.ofArrivals(system.rounds().get(1)).get(0);
+        assertThatThrownBy(() -> steps(ALTERED, OperationOrigin.SEND, (system, it) -> {
+                    StateCell message =
+                            StateCell.ofArrivals(system.rounds().get(1)).get(0);
                     return assuming(it, message.everywhere(Terms.le(Terms.integer(Integer.MIN_VALUE), message.term())));
                 }))
                 .hasMessageContaining("at ROUND_START this is false: planted");
@@ -221,8 +227,8 @@ class PremiseOrderTest {
 
     @Test
     void steps_catch_a_range_that_is_too_narrow_by_one() {
-        assertThatThrownBy(() -> steps(ALTERED, Origin.STATEMENT, (system, it) -> {
-                    Cell field = Cell.ofState(system).get(1);
+        assertThatThrownBy(() -> steps(ALTERED, OperationOrigin.STATEMENT, (system, it) -> {
+                    StateCell field = StateCell.ofState(system).get(1);
                     return assuming(it, field.everywhere(Terms.lt(field.term(), Terms.integer(Integer.MAX_VALUE))));
                 }))
                 .hasMessageContaining("at ROUND_END this is false: planted");

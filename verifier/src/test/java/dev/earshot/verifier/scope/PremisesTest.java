@@ -1,7 +1,7 @@
 package dev.earshot.verifier.scope;
 
-import static dev.earshot.verifier.scope.Verified.claim;
-import static dev.earshot.verifier.scope.Verified.verified;
+import static dev.earshot.verifier.scope.QuickVerification.claim;
+import static dev.earshot.verifier.scope.QuickVerification.verified;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

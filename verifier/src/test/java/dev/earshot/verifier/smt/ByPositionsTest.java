@@ -17,8 +17,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.strategy.Form;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.smt.strategy.SequentPreprocessing;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +29,8 @@ class ByPositionsTest {
     private final Z3 z3 = new Z3();
 
     private boolean proves(Sequent sequent) {
-        Strategy strategy = Strategy.TABLE.stream()
-                .filter(it -> it.form() == Form.BY_POSITIONS && it.tier() == Tier.WHOLE)
+        ProofStrategy strategy = ProofStrategy.TABLE.stream()
+                .filter(it -> it.form() == SequentPreprocessing.BY_POSITIONS && it.tier() == Tier.WHOLE)
                 .findFirst()
                 .orElseThrow();
         return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})

@@ -23,7 +23,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
-import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.toys.Toy;
@@ -100,8 +100,8 @@ class CertificateTest {
     private static Certificate claimed(Term hypothesis, Term goal) {
         Sequent sequent =
                 new Sequent("claimed", List.of(new Labelled("given", hypothesis)), new Labelled("goal", goal));
-        return new Certificate(List.of(
-                new Certificate.Step(new Leaf(List.of(), sequent), new Guidance(Encoding.LEAN, 0, false), 100_000)));
+        return new Certificate(List.of(new Certificate.Step(
+                new Leaf(List.of(), sequent), new Guidance(ClauseEncoding.LEAN, 0, false), 100_000)));
     }
 
     private static Term above(int bound, Term process) {

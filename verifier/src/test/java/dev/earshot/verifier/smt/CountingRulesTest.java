@@ -31,9 +31,9 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.smt.script.Derivation;
-import dev.earshot.verifier.smt.strategy.Form;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.script.ClauseDerivation;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.smt.strategy.SequentPreprocessing;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -55,8 +55,9 @@ class CountingRulesTest {
     private static final Term EVEN = eq(mod(SEAT, TWO), integer(0));
     private static final Function SEEN = HO.as("seen", Role.STATE);
 
-    private static final List<Strategy> RULES =
-            Strategy.TABLE.stream().filter(it -> it.form() == Form.NORMAL).toList();
+    private static final List<ProofStrategy> RULES = ProofStrategy.TABLE.stream()
+            .filter(it -> it.form() == SequentPreprocessing.NORMAL)
+            .toList();
 
     private final Prover prover = new Prover(Settings.USUAL);
 
@@ -128,12 +129,12 @@ class CountingRulesTest {
     }
 
     private void assertDerived(Certificate proof) {
-        List<Derivation> derivations =
-                Evidence.of(prover, proof, UnaryOperator.identity()).derivations();
-        assertThat(derivations).isNotEmpty().hasOnlyElementsOfType(Derivation.Steps.class);
+        List<ClauseDerivation> derivations =
+                ProofEvidence.of(prover, proof, UnaryOperator.identity()).derivations();
+        assertThat(derivations).isNotEmpty().hasOnlyElementsOfType(ClauseDerivation.Steps.class);
         try (Context context = new Context()) {
-            for (Derivation derivation : derivations) {
-                for (String step : ((Derivation.Steps) derivation).scripts()) {
+            for (ClauseDerivation derivation : derivations) {
+                for (String step : ((ClauseDerivation.Steps) derivation).scripts()) {
                     Solver solver = context.mkSimpleSolver();
                     solver.fromString(step);
                     assertThat(solver.check()).as(derivation.origin()).isEqualTo(Status.UNSATISFIABLE);

@@ -16,8 +16,8 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.smt.strategy.Form;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.smt.strategy.SequentPreprocessing;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -78,8 +78,8 @@ class FirstProcessTest {
     }
 
     private boolean proves(Sequent sequent) {
-        Strategy strategy = Strategy.TABLE.stream()
-                .filter(it -> it.form() == Form.BY_POSITIONS)
+        ProofStrategy strategy = ProofStrategy.TABLE.stream()
+                .filter(it -> it.form() == SequentPreprocessing.BY_POSITIONS)
                 .findFirst()
                 .orElseThrow();
         return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})

@@ -15,7 +15,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -158,7 +158,7 @@ class LateTiersTest {
     }
 
     private boolean proves(Tier tier, Sequent sequent) {
-        Strategy strategy = Strategy.TABLE.stream()
+        ProofStrategy strategy = ProofStrategy.TABLE.stream()
                 .filter(it -> it.tier() == tier && it.appliesTo(sequent))
                 .findFirst()
                 .orElseThrow();

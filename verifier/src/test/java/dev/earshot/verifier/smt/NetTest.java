@@ -3,7 +3,7 @@ package dev.earshot.verifier.smt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.verifier.smt.watchdog.Net;
+import dev.earshot.verifier.smt.watchdog.NativeCallWatchdog;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +18,8 @@ class NetTest {
     void an_answer_in_time_is_passed_on() {
         AtomicInteger stops = new AtomicInteger();
 
-        assertThat(Net.caught(() -> 3, LONG, stops::incrementAndGet, LONG)).contains(3);
+        assertThat(NativeCallWatchdog.caught(() -> 3, LONG, stops::incrementAndGet, LONG))
+                .contains(3);
         assertThat(stops).hasValue(0);
     }
 
@@ -27,7 +28,7 @@ class NetTest {
         AtomicInteger stops = new AtomicInteger();
         CountDownLatch never = new CountDownLatch(1);
 
-        assertThat(Net.caught(
+        assertThat(NativeCallWatchdog.caught(
                         () -> never.await(600, TimeUnit.MILLISECONDS),
                         Duration.ofMillis(500),
                         stops::incrementAndGet,
@@ -40,7 +41,7 @@ class NetTest {
     void a_call_that_comes_back_when_it_is_asked_to_stop_has_answered() {
         CountDownLatch asked = new CountDownLatch(1);
 
-        assertThat(Net.caught(
+        assertThat(NativeCallWatchdog.caught(
                         () -> {
                             asked.await();
                             return "stopped";
@@ -56,7 +57,7 @@ class NetTest {
         CountDownLatch never = new CountDownLatch(1);
         AtomicInteger stops = new AtomicInteger();
 
-        assertThat(Net.caught(
+        assertThat(NativeCallWatchdog.caught(
                         () -> {
                             never.await();
                             return 1;
@@ -71,7 +72,7 @@ class NetTest {
 
     @Test
     void what_the_call_throws_is_thrown() {
-        assertThatThrownBy(() -> Net.caught(
+        assertThatThrownBy(() -> NativeCallWatchdog.caught(
                         () -> {
                             throw new IllegalStateException("out of memory");
                         },
@@ -86,7 +87,8 @@ class NetTest {
     void a_call_that_has_missed_the_first_request_to_stop_is_reminded() {
         CountDownLatch reminded = new CountDownLatch(2);
 
-        assertThat(Net.caught(() -> reminded.await(2, TimeUnit.MINUTES), LONG, () -> {}, LONG, reminded::countDown))
+        assertThat(NativeCallWatchdog.caught(
+                        () -> reminded.await(2, TimeUnit.MINUTES), LONG, () -> {}, LONG, reminded::countDown))
                 .contains(true);
     }
 
@@ -95,7 +97,7 @@ class NetTest {
         CountDownLatch stoppedAndReminded = new CountDownLatch(2);
         Thread.currentThread().interrupt();
 
-        var answer = Net.caught(
+        var answer = NativeCallWatchdog.caught(
                 () -> stoppedAndReminded.await(2, TimeUnit.MINUTES),
                 LONG,
                 stoppedAndReminded::countDown,

@@ -41,13 +41,13 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.reduction.derivation.Trail;
-import dev.earshot.verifier.reduction.encoding.Encoding;
-import dev.earshot.verifier.reduction.encoding.Feature;
+import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
-import dev.earshot.verifier.smt.script.Derivation;
+import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.script.Script;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,9 +73,9 @@ class PlantedAxiomsTest {
     private static final Term YES = count(Q, apply(A, Q));
     private static final Term HEARD = count(Q, and(apply(HO, P, Q), apply(A, Q)));
 
-    private static final List<Encoding> ENCODINGS = Stream.concat(
-                    Strategy.TABLE.stream().map(Strategy::encoding),
-                    Stream.of(Tier.values()).map(Strategy::preset))
+    private static final List<ClauseEncoding> ENCODINGS = Stream.concat(
+                    ProofStrategy.TABLE.stream().map(ProofStrategy::encoding),
+                    Stream.of(Tier.values()).map(ProofStrategy::preset))
             .distinct()
             .toList();
 
@@ -117,17 +117,17 @@ class PlantedAxiomsTest {
         });
     }
 
-    private List<String> rejected(List<Derivation> derivations) {
+    private List<String> rejected(List<ClauseDerivation> derivations) {
         return derivations.stream()
-                .filter(it -> !(it instanceof Derivation.Steps steps
+                .filter(it -> !(it instanceof ClauseDerivation.Steps steps
                         && steps.scripts().stream().allMatch(step -> answer(step) == Status.UNSATISFIABLE)))
-                .map(Derivation::origin)
+                .map(ClauseDerivation::origin)
                 .toList();
     }
 
-    private List<String> rejected(Leaf leaf, Encoding encoding, UnaryOperator<Clause> fault) {
-        Trail trail = new Trail();
-        return rejected(Derivation.of(
+    private List<String> rejected(Leaf leaf, ClauseEncoding encoding, UnaryOperator<Clause> fault) {
+        DerivationTrail trail = new DerivationTrail();
+        return rejected(ClauseDerivation.of(
                 leaf,
                 trail,
                 Clauses.of(leaf, encoding, trail).stream().map(fault).toList()));
@@ -168,16 +168,16 @@ class PlantedAxiomsTest {
         return faults;
     }
 
-    private static Evidence ofEvenSplit(UnaryOperator<Clause> fault) {
+    private static ProofEvidence ofEvenSplit(UnaryOperator<Clause> fault) {
         Leaf leaf = leaf(or(lt(n(), integer(40)), lt(mul(2, YES), n()), lt(mul(2, count(Q, not(apply(A, Q)))), n())));
-        Certificate claimed =
-                new Certificate(List.of(new Certificate.Step(leaf, new Guidance(Encoding.WHOLE, 0, false), 1_000_000)));
-        return Evidence.of(new Prover(Settings.USUAL), claimed, fault);
+        Certificate claimed = new Certificate(
+                List.of(new Certificate.Step(leaf, new Guidance(ClauseEncoding.WHOLE, 0, false), 1_000_000)));
+        return ProofEvidence.of(new Prover(Settings.USUAL), claimed, fault);
     }
 
     @Test
     void a_strict_overlap_proves_that_40_processes_never_split_evenly_and_only_the_kernel_objects() {
-        Evidence evidence = ofEvenSplit(in("overlap", it -> faults(it).get(0)));
+        ProofEvidence evidence = ofEvenSplit(in("overlap", it -> faults(it).get(0)));
 
         assertThat(evidence.parts())
                 .noneMatch(Script::quantified)
@@ -188,7 +188,7 @@ class PlantedAxiomsTest {
 
     @Test
     void an_axiom_that_simplifies_to_false_makes_no_trivial_proof() {
-        Evidence evidence = ofEvenSplit(in("overlap", it -> Literal.FALSE));
+        ProofEvidence evidence = ofEvenSplit(in("overlap", it -> Literal.FALSE));
 
         assertThat(evidence.parts()).isEmpty();
         assertThat(rejected(evidence.derivations())).containsExactly("overlap");
@@ -201,23 +201,23 @@ class PlantedAxiomsTest {
                 (function, at) ->
                         apply(function.role() == Role.SKOLEM ? function.as("member", Role.SKOLEM) : function, at));
 
-        assertThat(rejected(leaf(le(YES, F)), Encoding.WHOLE, in("co-wit", shared)))
+        assertThat(rejected(leaf(le(YES, F)), ClauseEncoding.WHOLE, in("co-wit", shared)))
                 .containsExactly("co-wit");
     }
 
     @Test
     void the_notes_cannot_add_a_premise() {
-        Trail trail = new Trail();
-        List<Clause> clauses = Clauses.of(leaf(lt(F, n()), lt(F, integer(1))), Encoding.WHOLE, trail);
+        DerivationTrail trail = new DerivationTrail();
+        List<Clause> clauses = Clauses.of(leaf(lt(F, n()), lt(F, integer(1))), ClauseEncoding.WHOLE, trail);
 
-        assertThat(Derivation.of(leaf(lt(F, n())), trail, clauses))
-                .contains(new Derivation.Refused("given", "a formula is assumed that is no premise"));
+        assertThat(ClauseDerivation.of(leaf(lt(F, n())), trail, clauses))
+                .contains(new ClauseDerivation.Refused("given", "a formula is assumed that is no premise"));
     }
 
     @Test
     @Tag("medium")
     void every_clause_of_every_encoding_is_derived() {
-        for (Encoding encoding : ENCODINGS) {
+        for (ClauseEncoding encoding : ENCODINGS) {
             assertThat(rejected(VARIED, encoding, it -> it)).as("%s", encoding).isEmpty();
         }
     }
@@ -228,7 +228,7 @@ class PlantedAxiomsTest {
         Term position = apply(Function.POSITION, Q);
         for (Term k : List.of(F, n(), integer(0), integer(1), integer(9), mul(2, F), sub(n(), F))) {
             for (Term range : List.of(lt(position, k), le(position, k), lt(k, position), le(k, position))) {
-                assertThat(rejected(leaf(le(count(Q, range), F)), Encoding.SIDES, it -> it))
+                assertThat(rejected(leaf(le(count(Q, range), F)), ClauseEncoding.SIDES, it -> it))
                         .as("%s", range)
                         .isEmpty();
             }
@@ -251,9 +251,9 @@ class PlantedAxiomsTest {
         int leaves = 0;
         for (int seed = firstSeed; seed < end; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            Encoding encoding = ENCODINGS.get(random.nextInt(ENCODINGS.size()));
+            ClauseEncoding encoding = ENCODINGS.get(random.nextInt(ENCODINGS.size()));
             Sequent sequent = seed % 5 == 0
-                    ? new Thresholds(seed).wrong()
+                    ? new RandomThresholdRound(seed).wrong()
                     : leaf(closed(random), closed(random), closed(random)).sequent();
             for (Task task : Splitting.tasks(new Flattening(sequent).plain(), false).stream()
                     .limit(2)
@@ -286,8 +286,8 @@ class PlantedAxiomsTest {
         }
         Leaf leaf = leaf(lt(F, n()), forAll(P, large));
 
-        assertThat(Clauses.of(leaf, Encoding.WHOLE)).map(Clause::origin).contains("definition of piece1");
-        assertThat(rejected(leaf, Encoding.WHOLE, it -> it)).isEmpty();
+        assertThat(Clauses.of(leaf, ClauseEncoding.WHOLE)).map(Clause::origin).contains("definition of piece1");
+        assertThat(rejected(leaf, ClauseEncoding.WHOLE, it -> it)).isEmpty();
     }
 
     @Test
@@ -296,13 +296,13 @@ class PlantedAxiomsTest {
         Set<String> planted = new HashSet<>();
         Set<String> origins = new TreeSet<>();
         List<String> survivors = new ArrayList<>();
-        for (Encoding encoding : ENCODINGS) {
-            Trail trail = new Trail();
+        for (ClauseEncoding encoding : ENCODINGS) {
+            DerivationTrail trail = new DerivationTrail();
             for (Clause clause : Clauses.of(VARIED, encoding, trail)) {
                 origins.add(clause.origin());
                 for (Term fault : clause.matrix() instanceof Apply ? faults(clause.matrix()) : List.<Term>of()) {
                     if (planted.add(fault.toString())
-                            && rejected(Derivation.of(VARIED, trail, List.of(with(clause, fault))))
+                            && rejected(ClauseDerivation.of(VARIED, trail, List.of(with(clause, fault))))
                                     .isEmpty()) {
                         survivors.add(clause.origin() + ": " + fault);
                     }
@@ -320,7 +320,7 @@ class PlantedAxiomsTest {
                         "more than 2 in set1");
         assertThat(planted).hasSizeGreaterThan(300);
         // the interval of set5 is guessed right, so its size stays true whatever its exception is
-        String size = Clauses.of(VARIED, Encoding.NARROW.with(Feature.PROGRESSIONS)).stream()
+        String size = Clauses.of(VARIED, ClauseEncoding.NARROW.with(EncodingFeature.PROGRESSIONS)).stream()
                 .filter(it -> it.origin().equals("number of positions"))
                 .map(it -> ((Apply) it.matrix()).argument(1).toString())
                 .findFirst()

@@ -13,9 +13,9 @@ import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,14 +34,20 @@ class ThresholdsTest {
         Effort effort = new Effort(UNITS, 10 * UNITS);
         Settings settings = new Settings(List.of(new Settings.Attempt(tier, effort, 0)), effort, 1, 1, 1);
         return new ProofSearch(settings, guided, new FiniteSolver(z3), units -> {})
-                .proves(sequent, new Strategy(Strategy.Stage.LONG, tier, Strategy.Premises.ALL, Strategy.Cases.SPLIT));
+                .proves(
+                        sequent,
+                        new ProofStrategy(
+                                ProofStrategy.Stage.LONG,
+                                tier,
+                                ProofStrategy.Premises.ALL,
+                                ProofStrategy.CaseSplitting.SPLIT));
     }
 
     /** The proofs of the weaker goals show that the wrong ones are next to what the tier can prove. */
     private void assertSharp(Tier tier, long first, int seeds) {
         int proved = 0;
         for (long seed = first; seed < first + seeds; seed++) {
-            Thresholds drawn = new Thresholds(seed);
+            RandomThresholdRound drawn = new RandomThresholdRound(seed);
             assertThat(proves(tier, drawn.wrong()))
                     .as("seed %d: %s", seed, drawn.wrong())
                     .isFalse();
@@ -54,7 +60,7 @@ class ThresholdsTest {
     @Test
     void the_tier_for_quorums_proves_no_bound_that_is_wrong_by_one() {
         for (long seed = 0; seed < 10; seed++) {
-            assertThat(proves(Tier.QUORUMS, new Thresholds(seed).wrong()))
+            assertThat(proves(Tier.QUORUMS, new RandomThresholdRound(seed).wrong()))
                     .as("seed %d", seed)
                     .isFalse();
         }
@@ -78,21 +84,22 @@ class ThresholdsTest {
         "lying outsider, 8"
     })
     void an_axiom_that_takes_liars_for_honest_is_caught(String axiom, long seed) {
-        assertThat(provesWithFalse(axiom, new Thresholds(seed).wrong())).isTrue();
+        assertThat(provesWithFalse(axiom, new RandomThresholdRound(seed).wrong()))
+                .isTrue();
     }
 
     private boolean provesWithFalse(String axiom, Sequent sequent) {
-        return Splitting.tasks(Splitting.prepared(new Flattening(sequent).plain(), Encoding.QUORUMS)).stream()
+        return Splitting.tasks(Splitting.prepared(new Flattening(sequent).plain(), ClauseEncoding.QUORUMS)).stream()
                 .allMatch(task -> task instanceof Leaf leaf && provesWithFalse(axiom, leaf));
     }
 
     private boolean provesWithFalse(String axiom, Leaf leaf) {
-        List<Clause> clauses = Clauses.of(leaf, Encoding.QUORUMS).stream()
+        List<Clause> clauses = Clauses.of(leaf, ClauseEncoding.QUORUMS).stream()
                 .map(it -> it.origin().equals(axiom)
                         ? new Clause(axiom, it.variables(), allHonest(it.matrix()), it.patterns())
                         : it)
                 .toList();
-        return guided.instances(clauses, new Guidance(Encoding.QUORUMS, 0, false), UNITS)
+        return guided.instances(clauses, new Guidance(ClauseEncoding.QUORUMS, 0, false), UNITS)
                 .isPresent();
     }
 

@@ -18,7 +18,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,11 @@ class WitnessBudgetTest {
         new ProofSearch(settings, new GuidedSolver(z3), new FiniteSolver(z3), efforts::add)
                 .proves(
                         withWrongWitnesses(),
-                        new Strategy(Strategy.Stage.LONG, Tier.LEAN, Strategy.Premises.ALL, Strategy.Cases.SPLIT));
+                        new ProofStrategy(
+                                ProofStrategy.Stage.LONG,
+                                Tier.LEAN,
+                                ProofStrategy.Premises.ALL,
+                                ProofStrategy.CaseSplitting.SPLIT));
         return efforts;
     }
 

@@ -86,7 +86,7 @@ class ReachableCodeTest {
         Path place = Files.createTempDirectory(folder, "classes");
         ClassLoader loader =
                 Compilers.javac(List.of(Files.writeString(place.resolve("Outer.java"), source)), place, "-g");
-        ProtocolCode code = new ProtocolCode(Protocol.of(loader.loadClass("Outer$Sum"), Map.of()));
+        ProtocolCodeDigests code = new ProtocolCodeDigests(Protocol.of(loader.loadClass("Outer$Sum"), Map.of()));
         Map<String, ReachableCode.Digest> digests = new LinkedHashMap<>();
         digests.put("first", code.ofRound(0));
         digests.put("second", code.ofRound(1));
@@ -154,7 +154,7 @@ class ReachableCodeTest {
     void what_cannot_be_identified_has_no_hash_and_no_key() {
         IntSupplier opaque = () -> 1;
         ReachableCode.Digest digest = ReachableCode.of(List.of(opaque), List.of(), List.of());
-        Keys keys = new Keys(input -> false);
+        CacheKeys keys = new CacheKeys(input -> false);
 
         assertThat(digest.hash()).isEmpty();
         assertThat(keys.of(List.of(digest))).isEmpty();

@@ -36,7 +36,7 @@ class StoredTermTest {
                                 Terms.integer(2),
                                 Terms.count(other, Terms.eq(own, Terms.apply(vote, other, Literal.FALSE))))));
 
-        StoredTerm stored = RecordText.read(StoredTerm.class, RecordText.write(StoredTerm.of(term)))
+        StoredTerm stored = RecordCodec.read(StoredTerm.class, RecordCodec.write(StoredTerm.of(term)))
                 .orElseThrow();
 
         assertThat(stored.nodes()).extracting(StoredTerm.Node::kind).contains(StoredTerm.Kind.values());

@@ -16,7 +16,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.structure.Meter;
+import dev.earshot.verifier.formula.structure.EvaluationMeter;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ class BudgetsTest {
 
     @Test
     void a_meter_ends_work_at_its_limit_and_inner_work_does_not_count_against_it() {
-        Meter meter = new Meter();
+        EvaluationMeter meter = new EvaluationMeter();
 
         assertThat(meter.within(10, () -> meter.spend(11))).isFalse();
         assertThat(meter.within(10, () -> {
@@ -210,7 +210,10 @@ class BudgetsTest {
     void a_round_with_few_cases_and_a_stored_list_still_meets_a_large_group() {
         RoundSystem idle = read(Work.IDLE);
         Validator<Worker> validator = new Validator<>(
-                worker(Work.WRONG_IN_LARGE_GROUPS), Part.of(idle, idle).get(0), List.of(), 1);
+                worker(Work.WRONG_IN_LARGE_GROUPS),
+                ValidationUnit.of(idle, idle).get(0),
+                List.of(),
+                1);
 
         assertThatThrownBy(() -> validator.runRandom(5))
                 .isInstanceOf(AssertionError.class)

@@ -219,12 +219,13 @@ class ValidatorTest {
 
     private static <P extends RoundProcess<?, ?>> void sharesCases(Protocol<P> rule) {
         Reading reading = Reader.create().read(rule);
-        List<Part> claims = Part.of(
-                        reading.read().orElseThrow().model(),
-                        reading.orElseThrow().model())
-                .stream()
-                .filter(part -> part.round().isEmpty())
-                .toList();
+        List<ValidationUnit> claims =
+                ValidationUnit.of(
+                                reading.read().orElseThrow().model(),
+                                reading.orElseThrow().model())
+                        .stream()
+                        .filter(part -> part.round().isEmpty())
+                        .toList();
         List<Validator<P>> together = claims.stream()
                 .map(part -> new Validator<>(rule, part, List.of(), SEED))
                 .toList();

@@ -1,9 +1,9 @@
 package dev.earshot.benchmarks.peers;
 
 import dev.earshot.benchmarks.log.Await;
-import dev.earshot.benchmarks.log.Checksum;
-import dev.earshot.benchmarks.log.Cluster;
-import dev.earshot.benchmarks.log.Setup;
+import dev.earshot.benchmarks.log.BenchmarkCluster;
+import dev.earshot.benchmarks.log.ChecksumStateMachine;
+import dev.earshot.benchmarks.log.ClusterSetup;
 import java.io.ByteArrayInputStream;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -21,7 +21,7 @@ import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
 
 /** jgroups-raft on the protocols of the stack that it ships, less multicast, diagnostics and the ports of FD_SOCK and CLIENT. */
-public final class JGroupsCluster implements Cluster {
+public final class JGroupsCluster implements BenchmarkCluster {
     private static final String LOCAL = """
             <SHARED_LOOPBACK bind_addr="127.0.0.1" diag.enabled="false" thread_pool.min_threads="2"/>
             <SHARED_LOOPBACK_PING/>
@@ -57,12 +57,13 @@ public final class JGroupsCluster implements Cluster {
 
     private final RaftHandle leader;
 
-    public JGroupsCluster(Setup setup, List<Checksum> machines, Path directory) throws Exception {
+    public JGroupsCluster(ClusterSetup setup, List<ChecksumStateMachine> machines, Path directory) throws Exception {
         List<String> names =
                 IntStream.range(0, setup.members()).mapToObj(i -> "p" + i).toList();
         List<Integer> ports = setup.freePorts();
-        String hosts =
-                ports.stream().map(port -> Setup.LOOPBACK + "[" + port + "]").collect(Collectors.joining(","));
+        String hosts = ports.stream()
+                .map(port -> ClusterSetup.LOOPBACK + "[" + port + "]")
+                .collect(Collectors.joining(","));
         List<RaftHandle> handles = new ArrayList<>();
         for (int i = 0; i < setup.members(); i++) {
             String stack = STACK.formatted(
@@ -108,7 +109,7 @@ public final class JGroupsCluster implements Cluster {
         }
     }
 
-    private record Machine(Checksum state) implements StateMachine {
+    private record Machine(ChecksumStateMachine state) implements StateMachine {
         @Override
         public byte[] apply(byte[] bytes, int offset, int length, boolean answerIsNeeded) {
             return state.apply(bytes, offset, length);
@@ -116,7 +117,7 @@ public final class JGroupsCluster implements Cluster {
 
         @Override
         public void readContentFrom(DataInput in) throws IOException {
-            byte[] snapshot = new byte[Checksum.SNAPSHOT_BYTES];
+            byte[] snapshot = new byte[ChecksumStateMachine.SNAPSHOT_BYTES];
             in.readFully(snapshot);
             state.restore(snapshot);
         }

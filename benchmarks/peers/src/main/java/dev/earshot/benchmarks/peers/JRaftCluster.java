@@ -20,9 +20,9 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.earshot.benchmarks.log.Await;
-import dev.earshot.benchmarks.log.Checksum;
-import dev.earshot.benchmarks.log.Cluster;
-import dev.earshot.benchmarks.log.Setup;
+import dev.earshot.benchmarks.log.BenchmarkCluster;
+import dev.earshot.benchmarks.log.ChecksumStateMachine;
+import dev.earshot.benchmarks.log.ClusterSetup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -33,17 +33,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** SOFAJRaft with its default transport, Bolt, and with its default store, a synced RocksDB, or a log in memory. */
-public final class JRaftCluster implements Cluster {
+public final class JRaftCluster implements BenchmarkCluster {
     private static final String SNAPSHOT = "state";
 
     private final Node leader;
 
-    public JRaftCluster(Setup setup, List<Checksum> machines, Path directory) throws IOException, InterruptedException {
+    public JRaftCluster(ClusterSetup setup, List<ChecksumStateMachine> machines, Path directory)
+            throws IOException, InterruptedException {
         System.setProperty("logging.path", directory.toString());
         // RocksDB unpacks its library there, and the JVM is killed before it can delete it
         System.setProperty("java.io.tmpdir", directory.toString());
         List<PeerId> peers = setup.freePorts().stream()
-                .map(port -> new PeerId(Setup.LOOPBACK, port))
+                .map(port -> new PeerId(ClusterSetup.LOOPBACK, port))
                 .toList();
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < setup.members(); i++) {
@@ -61,7 +62,7 @@ public final class JRaftCluster implements Cluster {
         leader = nodes.stream().filter(Node::isLeader).findFirst().orElseThrow();
     }
 
-    private static NodeOptions options(Setup setup, Path directory) {
+    private static NodeOptions options(ClusterSetup setup, Path directory) {
         NodeOptions options = new NodeOptions();
         options.setLogUri(directory.resolve("log").toString());
         options.setRaftMetaUri(directory.resolve("meta").toString());
@@ -73,7 +74,7 @@ public final class JRaftCluster implements Cluster {
             options.setServiceFactory(new DefaultJRaftServiceFactory() {
                 @Override
                 public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
-                    return new JRaftMemory();
+                    return new JRaftMemoryLog();
                 }
             });
         }
@@ -103,9 +104,9 @@ public final class JRaftCluster implements Cluster {
     }
 
     private static final class Machine extends StateMachineAdapter {
-        private final Checksum state;
+        private final ChecksumStateMachine state;
 
-        Machine(Checksum state) {
+        Machine(ChecksumStateMachine state) {
             this.state = state;
         }
 

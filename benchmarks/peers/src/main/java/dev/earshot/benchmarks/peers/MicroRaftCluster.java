@@ -1,9 +1,9 @@
 package dev.earshot.benchmarks.peers;
 
 import dev.earshot.benchmarks.log.Await;
-import dev.earshot.benchmarks.log.Checksum;
-import dev.earshot.benchmarks.log.Cluster;
-import dev.earshot.benchmarks.log.Setup;
+import dev.earshot.benchmarks.log.BenchmarkCluster;
+import dev.earshot.benchmarks.log.ChecksumStateMachine;
+import dev.earshot.benchmarks.log.ClusterSetup;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.model.message.RaftMessage;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** MicroRaft with its default configuration and executor. The local transport passes references, as in its tutorial. */
-public final class MicroRaftCluster implements Cluster {
+public final class MicroRaftCluster implements BenchmarkCluster {
     static final String GROUP = "bench";
 
     /** The operation that a new leader appends. */
@@ -35,7 +35,7 @@ public final class MicroRaftCluster implements Cluster {
     private final List<RaftNode> nodes = new ArrayList<>();
     private final RaftNode leader;
 
-    public MicroRaftCluster(Setup setup, List<Checksum> machines, Path directory)
+    public MicroRaftCluster(ClusterSetup setup, List<ChecksumStateMachine> machines, Path directory)
             throws IOException, InterruptedException {
         List<RaftEndpoint> endpoints = IntStream.range(0, setup.members())
                 .<RaftEndpoint>mapToObj(Endpoint::new)
@@ -47,11 +47,11 @@ public final class MicroRaftCluster implements Cluster {
                     .setInitialGroupMembers(endpoints)
                     .setTransport(
                             setup.tcp()
-                                    ? new MicroRaftSockets(endpoints.get(i), endpoints, this::deliver)
+                                    ? new MicroRaftTcpTransport(endpoints.get(i), endpoints, this::deliver)
                                     : new Local())
                     .setStateMachine(new Machine(machines.get(i)));
             if (setup.synced()) {
-                builder.setStore(new MicroRaftFiles(directory.resolve("p" + i)));
+                builder.setStore(new MicroRaftFileStore(directory.resolve("p" + i)));
             }
             nodes.add(builder.build());
         }
@@ -83,7 +83,7 @@ public final class MicroRaftCluster implements Cluster {
         }
     }
 
-    private record Machine(Checksum state) implements StateMachine {
+    private record Machine(ChecksumStateMachine state) implements StateMachine {
         @Override
         public Object runOperation(long commitIndex, Object operation) {
             byte[] command = (byte[]) operation;

@@ -5,7 +5,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Table;
 import dev.earshot.cli.console.Words;
-import dev.earshot.cli.log.admission.Admission;
+import dev.earshot.cli.log.admission.LogProtocolAdmission;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
@@ -19,7 +19,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.SettingLine;
-import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.slot.FastPaths;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.specs.lockstep.Protocol;
@@ -127,14 +127,14 @@ public final class LogExperimentCommand implements Command {
     Path csv;
 
     @Mixin
-    Admission admission = new Admission();
+    LogProtocolAdmission admission = new LogProtocolAdmission();
 
     @Override
     public Exit run(Console console) throws InterruptedException {
         checkOptions(console);
         ClassPath classes = classPath.get(console);
         Map<String, SlotProtocol> protocols = protocols(classes);
-        Conditions conditions = conditions(console, classes);
+        LogExperimentSettings conditions = conditions(console, classes);
         Map<String, String> likes = new LinkedHashMap<>();
         for (String name : protocols.keySet().stream().skip(1).toList()) {
             Optional<SlotProtocol> admitted = admission.admit(
@@ -145,7 +145,7 @@ public final class LogExperimentCommand implements Command {
             protocols.put(name, admitted.get());
             likes.put(name, like(name, admitted.get().paths(), protocols));
         }
-        Results results = new Results(likes);
+        LogExperimentResults results = new LogExperimentResults(likes);
         Optional<String> refuted = measure(console, conditions, protocols, results);
         if (refuted.isPresent()) {
             console.out().println("REFUTED: " + refuted.get() + "; verify the protocol to see why");
@@ -185,12 +185,15 @@ public final class LogExperimentCommand implements Command {
 
     /** Adds all runs to the results, or tells of the first in which members disagree. */
     private Optional<String> measure(
-            Console console, Conditions conditions, Map<String, SlotProtocol> protocols, Results results) {
+            Console console,
+            LogExperimentSettings conditions,
+            Map<String, SlotProtocol> protocols,
+            LogExperimentResults results) {
         try (ProgressBar progress = new ProgressBar(console, "runs", (long) runs * protocols.size())) {
             long done = 0;
             for (Map.Entry<String, SlotProtocol> each : protocols.entrySet()) {
                 for (int i = 0; i < runs; i++) {
-                    Run run = new Run(conditions, each.getValue(), seed + i);
+                    LogExperimentRun run = new LogExperimentRun(conditions, each.getValue(), seed + i);
                     results.add(each.getKey(), seed + i, run.measure(), run.histogram.latencies());
                     if (run.agreement.brokenIn.isPresent()) {
                         return Optional.of("with " + each.getKey() + " and seed " + (seed + i)
@@ -204,7 +207,7 @@ public final class LogExperimentCommand implements Command {
     }
 
     private void checkOptions(Console console) {
-        require(n <= Limits.MEMBERS, "--n " + n + " is too many: the limit is " + Limits.MEMBERS);
+        require(n <= LogLimits.MEMBERS, "--n " + n + " is too many: the limit is " + LogLimits.MEMBERS);
         require(runs <= MOST_RUNS, "--runs " + runs + " is too many: the limit is " + MOST_RUNS);
         require(
                 seed <= Long.MAX_VALUE - runs + 1,
@@ -252,7 +255,7 @@ public final class LogExperimentCommand implements Command {
     }
 
     /** Has the options parsed as the keys of an experiment. Links keep the order, as TCP does. */
-    private Conditions conditions(Console console, ClassPath classes) {
+    private LogExperimentSettings conditions(Console console, ClassPath classes) {
         Protocol<?> any = Protocols.make(Protocols.find("LastVoting", ClassPath.empty()), Map.of());
         Experiment experiment = Experiment.of(
                 List.of(
@@ -269,7 +272,7 @@ public final class LogExperimentCommand implements Command {
         if (!parsed.load().steps().isEmpty()) {
             throw new InputException("--load has steps, which only earshot experiment takes; give one load");
         }
-        return new Conditions(
+        return new LogExperimentSettings(
                 n,
                 parsed.network().withFifo(true),
                 parsed.sync(),

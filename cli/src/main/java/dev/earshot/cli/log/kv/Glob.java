@@ -5,16 +5,16 @@ public final class Glob {
     private static final int MISMATCH = -1;
 
     private final String pattern;
-    private final Effort effort;
+    private final OperationBudget effort;
 
-    Glob(String pattern, Effort effort) {
+    Glob(String pattern, OperationBudget effort) {
         this.pattern = pattern;
         this.effort = effort;
     }
 
     /** Whether the pattern matches all of a short text. */
     public static boolean matches(String pattern, String text) {
-        return new Glob(pattern, new Effort()).matches(text);
+        return new Glob(pattern, new OperationBudget()).matches(text);
     }
 
     /** False once the effort is exhausted. Only the last star is tried again, so the work is at most quadratic. */

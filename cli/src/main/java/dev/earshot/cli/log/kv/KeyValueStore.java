@@ -1,6 +1,6 @@
 package dev.earshot.cli.log.kv;
 
-import dev.earshot.log.Internals;
+import dev.earshot.log.LogInternals;
 import dev.earshot.log.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +11,7 @@ import java.util.List;
  * Redis's strings as a state machine. Members compare the answers to commands, so replies and limits are part of the
  * command format.
  */
-public final class KeyValueStore implements StateMachine, Internals.Expiring {
+public final class KeyValueStore implements StateMachine, LogInternals.Expiring {
     /** The name of its log. */
     public static final String LOG = "kv";
 
@@ -22,7 +22,7 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
     private static final int ANSWER_BYTES = 1 << 18;
 
     /** No further operation runs once those before it have taken this many steps, in a state of version 2. */
-    private static final int COMMAND_STEPS = Effort.STEPS / 16;
+    private static final int COMMAND_STEPS = OperationBudget.STEPS / 16;
 
     /**
      * What the store holds.
@@ -43,18 +43,18 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
     }
 
     /** About the most bytes of values that the answer to a command of these operations can have. Any thread may ask. */
-    public int answerBytes(List<Operation> run) {
+    public int answerBytes(List<KeyValueOperation> run) {
         return (int) Math.min(valueBytes(run), ANSWER_BYTES + 2L * usage.longest());
     }
 
-    private long valueBytes(List<Operation> operations) {
+    private long valueBytes(List<KeyValueOperation> operations) {
         long bytes = 0;
-        for (Operation operation : operations) {
+        for (KeyValueOperation operation : operations) {
             bytes += switch (operation.kind()) {
                 case GET, MGET, GETDEL, GETEX ->
                     operation.keys().mapToLong(this::valueBytes).sum();
-                case SET, SETIF -> operation.has(Operation.GET) ? valueBytes(operation.key(0)) : 0;
-                case EXEC -> valueBytes(CommandFormat.operations(operation));
+                case SET, SETIF -> operation.has(KeyValueOperation.GET) ? valueBytes(operation.key(0)) : 0;
+                case EXEC -> valueBytes(KeyValueFormat.operations(operation));
                 case KEYS, SCAN -> VALUE_BYTES;
                 default -> 0;
             };
@@ -68,20 +68,20 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
 
     @Override
     public byte[] prolong(byte[] command, long millis) {
-        return CommandFormat.prolonged(command, millis);
+        return KeyValueFormat.prolonged(command, millis);
     }
 
     /** Runs the operations until the answer is full. A read that does not fit is left for {@link #read}. */
     @Override
     public byte[] apply(byte[] command) {
-        List<Reply> replies = new ArrayList<>();
+        List<RespReply> replies = new ArrayList<>();
         long size = 0;
         long steps = 0;
-        for (Operation operation : CommandFormat.operations(command)) {
+        for (KeyValueOperation operation : KeyValueFormat.operations(command)) {
             if (operation.version() > 1) {
                 keys.countRevisions();
             }
-            Reply reply = run(operation, keys.now());
+            RespReply reply = run(operation, keys.now());
             size += reply.size();
             steps += keys.effort.spent();
             if (size <= ANSWER_BYTES || operation.kind().writes()) {
@@ -92,7 +92,7 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
             }
         }
         usage = keys.usage();
-        return CommandFormat.answer(replies);
+        return KeyValueFormat.answer(replies);
     }
 
     /**
@@ -100,18 +100,18 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
      * member's clock. Only the log's time ends a key, so that read has to go through the log. So has the first WATCH,
      * which starts the count of revisions.
      */
-    public List<Reply> read(List<Operation> reads, long clock) {
-        List<Reply> replies = new ArrayList<>();
+    public List<RespReply> read(List<KeyValueOperation> reads, long clock) {
+        List<RespReply> replies = new ArrayList<>();
         long size = 0;
         long steps = 0;
-        for (Operation operation : reads) {
+        for (KeyValueOperation operation : reads) {
             if (size > ANSWER_BYTES
                     || steps > COMMAND_STEPS
                     || seesDueKey(operation, clock)
-                    || (operation.kind() == Operation.Kind.WATCH && keys.revision() == 0)) {
+                    || (operation.kind() == KeyValueOperation.Kind.WATCH && keys.revision() == 0)) {
                 break;
             }
-            Reply reply = run(operation, Math.max(clock, keys.now()));
+            RespReply reply = run(operation, Math.max(clock, keys.now()));
             size += reply.size();
             steps += keys.effort.spent();
             replies.add(reply);
@@ -119,14 +119,14 @@ public final class KeyValueStore implements StateMachine, Internals.Expiring {
         return replies;
     }
 
-    private Reply run(Operation operation, long time) {
+    private RespReply run(KeyValueOperation operation, long time) {
         keys.effort.reset();
-        return new Interpreter(keys).run(operation, time);
+        return new KeyValueInterpreter(keys).run(operation, time);
     }
 
-    private boolean seesDueKey(Operation read, long clock) {
+    private boolean seesDueKey(KeyValueOperation read, long clock) {
         return keys.firstDeadline() < clock
-                && (read.kind() == Operation.Kind.DBSIZE
+                && (read.kind() == KeyValueOperation.Kind.DBSIZE
                         || read.kind().lists()
                         || read.keys().map(keys::get).anyMatch(entry -> entry != null && entry.deadline() < clock));
     }

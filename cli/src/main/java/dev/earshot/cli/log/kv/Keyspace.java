@@ -49,7 +49,7 @@ final class Keyspace {
     /** The lengths of the values that are longer than {@link #SMALL}. Any thread may read it. */
     final Map<String, Integer> large = new ConcurrentHashMap<>();
 
-    final Effort effort = new Effort();
+    final OperationBudget effort = new OperationBudget();
     /** How far the log's time is ahead of the date, in milliseconds. */
     long skew;
 
@@ -71,7 +71,7 @@ final class Keyspace {
     /** Counts changes from the first operation of version 2 on. Until then it is 0, and the state is one of version 1. */
     private long revision;
 
-    private final Deletions deletions = new Deletions();
+    private final RecentDeletions deletions = new RecentDeletions();
     /** During a transaction, the entry that each changed key had before it. */
     private @Nullable Map<String, Optional<Entry>> undo;
 
@@ -170,7 +170,7 @@ final class Keyspace {
 
     /** Removes all keys. In a transaction, it stops when the effort is exhausted. */
     void clear() {
-        if (undo == null && size > Deletions.KEPT) {
+        if (undo == null && size > RecentDeletions.KEPT) {
             Collections.fill(buckets, Map.of());
             owned.clear();
             expiring.clear();
@@ -182,7 +182,7 @@ final class Keyspace {
             digest = 0;
             deletions.forgetThrough(nextRevision());
         }
-        effort.spend(4L * BUCKETS + 4 * size * Effort.KEY);
+        effort.spend(4L * BUCKETS + 4 * size * OperationBudget.KEY);
         for (int bucket = 0; size > 0 && !effort.isExhausted(); bucket++) {
             new TreeSet<>(namesIn(bucket)).forEach(this::remove);
         }
@@ -205,13 +205,13 @@ final class Keyspace {
     }
 
     /** Whether a key of one of these operations may have changed after that operation's revision. */
-    boolean hasChanged(List<Operation> watches) {
+    boolean hasChanged(List<KeyValueOperation> watches) {
         Map<Long, Long> missing = new HashMap<>();
-        for (Operation watch : watches) {
+        for (KeyValueOperation watch : watches) {
             for (String key : watch.keys().toList()) {
                 Entry entry = get(key);
                 if (entry == null) {
-                    missing.merge(Deletions.hash(key), watch.number(), Math::min);
+                    missing.merge(RecentDeletions.hash(key), watch.number(), Math::min);
                 } else if (entry.revision() > watch.number()) {
                     return true;
                 }
@@ -310,7 +310,7 @@ final class Keyspace {
     void read(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
         int version = in.readByte();
-        CommandFormat.requireKnown("snapshot", version);
+        KeyValueFormat.requireKnown("snapshot", version);
         if (version > 1) {
             revision = in.readLong();
             skew = in.readLong();

@@ -3,11 +3,11 @@ package dev.earshot.cli.log.resp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.log.kv.CommandFormat;
+import dev.earshot.cli.log.kv.KeyValueFormat;
+import dev.earshot.cli.log.kv.KeyValueOperation;
 import dev.earshot.cli.log.kv.KeyValueStore;
-import dev.earshot.cli.log.kv.Operation;
-import dev.earshot.cli.log.kv.Reply;
-import dev.earshot.log.Internals;
+import dev.earshot.cli.log.kv.RespReply;
+import dev.earshot.log.LogInternals;
 import dev.earshot.log.Read;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -53,11 +53,11 @@ public final class RespServer implements AutoCloseable {
 
     private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("earshot-resp", true), NioIoHandler.newFactory());
-    private final Set<Connection> connections = new HashSet<>();
-    private final Allowance answers = new Allowance();
-    private final Turns turns;
-    private final Service service;
-    private final Access access;
+    private final Set<RespConnectionHandler> connections = new HashSet<>();
+    private final InFlightByteLimit answers = new InFlightByteLimit();
+    private final LargeTransferLimiter turns;
+    private final KeyValueService service;
+    private final RespAccessPolicy access;
     private final Budget budget;
     private final InetSocketAddress address;
     private CompletableFuture<?> tick = CompletableFuture.completedFuture(null);
@@ -65,7 +65,7 @@ public final class RespServer implements AutoCloseable {
     private long held;
 
     /** @throws InputException if it cannot listen */
-    public RespServer(Service service, Access access) {
+    public RespServer(KeyValueService service, RespAccessPolicy access) {
         this(
                 service,
                 access,
@@ -73,11 +73,11 @@ public final class RespServer implements AutoCloseable {
                         CONNECTIONS, Math.min(HELD_BYTES, Runtime.getRuntime().maxMemory() / 8)));
     }
 
-    RespServer(Service service, Access access, Budget budget) {
+    RespServer(KeyValueService service, RespAccessPolicy access, Budget budget) {
         this.service = service;
         this.access = access;
         this.budget = budget;
-        turns = new Turns(budget.connections(), budget.bytes());
+        turns = new LargeTransferLimiter(budget.connections(), budget.bytes());
         ChannelFuture bound = new ServerBootstrap()
                 .group(thread)
                 .channel(NioServerSocketChannel.class)
@@ -100,7 +100,8 @@ public final class RespServer implements AutoCloseable {
                 access.address().getAddress(),
                 ((InetSocketAddress) bound.channel().localAddress()).getPort());
         thread.scheduleWithFixedDelay(this::reclaim, 1, 1, TimeUnit.SECONDS);
-        thread.scheduleWithFixedDelay(() -> List.copyOf(connections).forEach(Connection::tick), 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(
+                () -> List.copyOf(connections).forEach(RespConnectionHandler::tick), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Where it listens, as {@code host:port}. */
@@ -113,10 +114,10 @@ public final class RespServer implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel) {
-        if (connections.size() >= budget.connections() || !Internals.admits(channel)) {
+        if (connections.size() >= budget.connections() || !LogInternals.admits(channel)) {
             // a TLS client could not read the reason without a handshake, which the limit is to save
             List<byte[]> reason =
-                    Reply.error("ERR max number of clients reached").parts();
+                    RespReply.error("ERR max number of clients reached").parts();
             channel.writeAndFlush(Unpooled.wrappedBuffer(access.tls() == null ? reason.get(0) : new byte[0]))
                     .addListener(ChannelFutureListener.CLOSE);
             return;
@@ -128,11 +129,12 @@ public final class RespServer implements AutoCloseable {
                 .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEP_ALIVE_SECONDS / PROBES);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
         if (access.tls() != null) {
-            channel.pipeline().addLast(access.tls().newHandler(channel.alloc(), Internals.handshake(channel)));
+            channel.pipeline().addLast(access.tls().newHandler(channel.alloc(), LogInternals.handshake(channel)));
         }
-        Client client = new Client(
+        RespSession client = new RespSession(
                 service, access.password() == null ? null : access.password().getBytes(UTF_8), ++accepted);
-        Connection connection = new Connection(channel, service, client, answers, turns, this::grown);
+        RespConnectionHandler connection =
+                new RespConnectionHandler(channel, service, client, answers, turns, this::grown);
         connections.add(connection);
         var deadline = thread.schedule(
                 () -> client.isAuthenticated() ? null : channel.close(), AUTH_SECONDS, TimeUnit.SECONDS);
@@ -146,7 +148,7 @@ public final class RespServer implements AutoCloseable {
     private void grown(long bytes) {
         held += bytes;
         if (bytes > 0 && held > budget.bytes()) {
-            Collections.max(connections, Comparator.comparingLong(Connection::held))
+            Collections.max(connections, Comparator.comparingLong(RespConnectionHandler::held))
                     .abort();
         }
     }
@@ -169,10 +171,11 @@ public final class RespServer implements AutoCloseable {
         }
         long skew = (service.skew().getAsLong() + SKEW_STEP_MILLIS - 1) / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS;
         if (skew != store.usage().skew() && service.isUpgraded().getAsBoolean()) {
-            return Optional.of(CommandFormat.command(List.of(new Operation(Operation.Kind.SKEW, 0, skew, List.of()))));
+            return Optional.of(KeyValueFormat.command(
+                    List.of(new KeyValueOperation(KeyValueOperation.Kind.SKEW, 0, skew, List.of()))));
         }
         return store.usage().firstDeadline() < service.clock().millis()
-                ? Optional.of(CommandFormat.command(List.of()))
+                ? Optional.of(KeyValueFormat.command(List.of()))
                 : Optional.empty();
     }
 

@@ -44,12 +44,12 @@ final class RandomRounds {
     }
 
     /** The next rounds of the run, which moves on with them. */
-    static <P extends RoundProcess<?, ?>> List<Draft.Round> draw(Lockstep<P> run, int count, Form form) {
+    static <P extends RoundProcess<?, ?>> List<ScheduleDraft.Round> draw(Lockstep<P> run, int count, RequestForm form) {
         SplittableRandom random = new SplittableRandom(form.number("seed", 0, Integer.MAX_VALUE));
-        List<Draft.Round> rounds = new ArrayList<>();
+        List<ScheduleDraft.Round> rounds = new ArrayList<>();
         while (true) {
             HeardOfSets sets = next(run, form.text("predicate"), random);
-            rounds.add(Draft.Round.of(sets));
+            rounds.add(ScheduleDraft.Round.of(sets));
             if (rounds.size() == count) {
                 return rounds;
             }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.cli.log.kv.Operation.Kind;
+import dev.earshot.cli.log.kv.KeyValueOperation.Kind;
 import dev.earshot.log.StateMachine.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeyValueStoreTest {
-    private static final List<Operation> EVERY_KIND = List.of(
+    private static final List<KeyValueOperation> EVERY_KIND = List.of(
             operation(Kind.MSET, 0, "a", "1", "\0\377\r\n", "", "gone", "x"),
-            new Operation(Kind.SET, Operation.NX | Operation.GET, 5000, words("brief", "v")),
-            new Operation(Kind.SET, Operation.XX, 0, words("none", "v")),
+            new KeyValueOperation(Kind.SET, KeyValueOperation.NX | KeyValueOperation.GET, 5000, words("brief", "v")),
+            new KeyValueOperation(Kind.SET, KeyValueOperation.XX, 0, words("none", "v")),
             operation(Kind.INCRBY, -43, "a"),
             operation(Kind.INCRBY, Long.MIN_VALUE, "a"),
             operation(Kind.INCRBY, 1, "brief"),
@@ -41,18 +41,18 @@ class KeyValueStoreTest {
         return Stream.of(words).map(word -> word.getBytes(ISO_8859_1)).toList();
     }
 
-    static Operation operation(Kind kind, long number, String... words) {
-        return new Operation(kind, 0, number, words(words));
+    static KeyValueOperation operation(Kind kind, long number, String... words) {
+        return new KeyValueOperation(kind, 0, number, words(words));
     }
 
-    static String text(List<Reply> replies) {
+    static String text(List<RespReply> replies) {
         StringBuilder text = new StringBuilder();
         replies.forEach(reply -> reply.parts().forEach(part -> text.append(new String(part, ISO_8859_1))));
         return text.toString().replace("\r\n", " ").strip();
     }
 
-    private String apply(Operation... operations) {
-        return text(CommandFormat.replies(store.apply(CommandFormat.command(List.of(operations)))));
+    private String apply(KeyValueOperation... operations) {
+        return text(KeyValueFormat.replies(store.apply(KeyValueFormat.command(List.of(operations)))));
     }
 
     static byte[] bytes(Snapshot snapshot) throws IOException {
@@ -79,10 +79,10 @@ class KeyValueStoreTest {
 
         byte[] answer = store.apply(frozen("command"));
 
-        assertThat(text(CommandFormat.replies(answer)))
+        assertThat(text(KeyValueFormat.replies(answer)))
                 .isEqualTo("+OK $-1 $-1 :-42 -ERR increment or decrement would overflow"
                         + " -ERR value is not an integer or out of range :2 :1 $3 -42 *2 $2 vw $-1 :2 :3 :5 :5000");
-        assertThat(CommandFormat.command(EVERY_KIND)).isEqualTo(frozen("command"));
+        assertThat(KeyValueFormat.command(EVERY_KIND)).isEqualTo(frozen("command"));
         assertThat(answer).isEqualTo(frozen("answer"));
         assertThat(bytes(store.snapshot())).isEqualTo(frozen("snapshot"));
         assertThat(HexFormat.of().toHexDigits(store.digest()))
@@ -103,7 +103,7 @@ class KeyValueStoreTest {
 
     @Test
     void a_later_version_is_refused_and_other_bytes_change_nothing() throws IOException {
-        byte[] command = CommandFormat.command(List.of(operation(Kind.SET, 0, "a", "1")));
+        byte[] command = KeyValueFormat.command(List.of(operation(Kind.SET, 0, "a", "1")));
         for (int length = 0; length < command.length; length++) {
             assertThat(store.apply(Arrays.copyOf(command, length))).isEmpty();
         }
@@ -168,7 +168,7 @@ class KeyValueStoreTest {
 
     @Test
     void only_the_time_in_the_log_ends_a_key() {
-        Operation get = operation(Kind.GET, 0, "a");
+        KeyValueOperation get = operation(Kind.GET, 0, "a");
         apply(operation(Kind.SET, 100, "a", "1"), operation(Kind.INCRBY, 1, "a"), operation(Kind.APPEND, 0, "a", "0"));
         apply(operation(Kind.SET, 50, "b", "1"), operation(Kind.SET, 0, "b", "2"));
 
@@ -186,25 +186,25 @@ class KeyValueStoreTest {
     @Test
     void values_and_answers_are_bounded() {
         String half = "x".repeat(1 << 19);
-        Operation append = operation(Kind.APPEND, 0, "a", half);
-        Operation count = operation(Kind.INCRBY, 1, "n");
-        Operation get = operation(Kind.GET, 0, "a");
+        KeyValueOperation append = operation(Kind.APPEND, 0, "a", half);
+        KeyValueOperation count = operation(Kind.INCRBY, 1, "n");
+        KeyValueOperation get = operation(Kind.GET, 0, "a");
 
         assertThat(apply(append, append, operation(Kind.APPEND, 0, "a", "x")))
                 .isEqualTo(":524288 :1048576 -ERR string exceeds maximum allowed size (1 MiB)");
         assertThat(apply(count, get, count)).isEqualTo(":1");
         assertThat(store.read(List.of(get, get), 0)).hasSize(1);
-        assertThat(apply(new Operation(Kind.SET, Operation.GET, 0, words("a", "")), count))
+        assertThat(apply(new KeyValueOperation(Kind.SET, KeyValueOperation.GET, 0, words("a", "")), count))
                 .endsWith("xxx");
     }
 
     @Test
     void only_commands_that_read_a_large_value_reserve_room_for_it() {
         apply(operation(Kind.MSET, 0, "page", "x".repeat(600_000), "small", "1"));
-        Operation small = operation(Kind.GET, 0, "small");
-        List<Operation> large = List.of(CommandFormat.transaction(List.of(operation(Kind.GET, 0, "page"))));
+        KeyValueOperation small = operation(Kind.GET, 0, "small");
+        List<KeyValueOperation> large = List.of(KeyValueFormat.transaction(List.of(operation(Kind.GET, 0, "page"))));
 
-        assertThat(store.answerBytes(List.of(small, CommandFormat.transaction(List.of(small)))))
+        assertThat(store.answerBytes(List.of(small, KeyValueFormat.transaction(List.of(small)))))
                 .isLessThan(10_000);
         assertThat(store.answerBytes(large)).isGreaterThanOrEqualTo(600_000);
         apply(operation(Kind.MSET, 0, "page", "", "other", "x".repeat(600_000)));
@@ -213,14 +213,14 @@ class KeyValueStoreTest {
 
     @Test
     void prolonging_adds_to_times_to_live_and_to_nothing_else() {
-        List<Operation> writes = List.of(
+        List<KeyValueOperation> writes = List.of(
                 operation(Kind.SET, 1000, "a", "v"),
                 operation(Kind.SET, 0, "b", "v"),
-                new Operation(Kind.SET, Operation.AT, 3000, words("c", "v")),
-                CommandFormat.transaction(List.of(operation(Kind.INCRBY, 5, "d"), operation(Kind.EXPIRE, 2000, "d"))));
+                new KeyValueOperation(Kind.SET, KeyValueOperation.AT, 3000, words("c", "v")),
+                KeyValueFormat.transaction(List.of(operation(Kind.INCRBY, 5, "d"), operation(Kind.EXPIRE, 2000, "d"))));
         byte[] later = {'K', 'V', 9, 0};
 
-        store.apply(store.prolong(CommandFormat.command(writes), 70));
+        store.apply(store.prolong(KeyValueFormat.command(writes), 70));
 
         assertThat(Stream.of("a", "b", "c", "d").map(key -> apply(operation(Kind.PTTL, 0, key))))
                 .containsExactly(":1070", ":-1", ":3000", ":2070");

@@ -7,7 +7,7 @@ import static dev.earshot.cli.log.kv.KeyValueStoreTest.text;
 import static dev.earshot.cli.log.kv.KeyValueStoreTest.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.log.kv.Operation.Kind;
+import dev.earshot.cli.log.kv.KeyValueOperation.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,43 +20,43 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SecondVersionTest {
-    private static final Operation WATCH = operation(Kind.WATCH, 0, "a");
-    private static final Operation FLUSH = operation(Kind.FLUSHALL, 0);
-    private static final List<Operation> EVERY_KIND = List.of(
+    private static final KeyValueOperation WATCH = operation(Kind.WATCH, 0, "a");
+    private static final KeyValueOperation FLUSH = operation(Kind.FLUSHALL, 0);
+    private static final List<KeyValueOperation> EVERY_KIND = List.of(
             WATCH,
             operation(Kind.STRLEN, 0, "a"),
             operation(Kind.KEYS, 0, "[a-b]*"),
             operation(Kind.SCAN, 0, "b*", "10"),
-            flagged(Kind.SETIF, Operation.IF_EQUAL | Operation.KEEP_TTL, 0, "brief", "x", "vw"),
-            flagged(Kind.SETIF, Operation.IF_UNEQUAL, 0, "brief", "y", "x"),
-            flagged(Kind.PTTL, Operation.AT, 0, "brief"),
-            flagged(Kind.DELIF, Operation.IF_EQUAL, 0, "brief", "y"),
-            flagged(Kind.EXPIRE, Operation.IF_LATER, 10, "brief"),
-            flagged(Kind.EXPIRE, Operation.IF_EARLIER, 10, "brief"),
+            flagged(Kind.SETIF, KeyValueOperation.IF_EQUAL | KeyValueOperation.KEEP_TTL, 0, "brief", "x", "vw"),
+            flagged(Kind.SETIF, KeyValueOperation.IF_UNEQUAL, 0, "brief", "y", "x"),
+            flagged(Kind.PTTL, KeyValueOperation.AT, 0, "brief"),
+            flagged(Kind.DELIF, KeyValueOperation.IF_EQUAL, 0, "brief", "y"),
+            flagged(Kind.EXPIRE, KeyValueOperation.IF_LATER, 10, "brief"),
+            flagged(Kind.EXPIRE, KeyValueOperation.IF_EARLIER, 10, "brief"),
             operation(Kind.PERSIST, 0, "brief"),
             operation(Kind.GETEX, 70, "a"),
             transaction(operation(Kind.WATCH, 1, "a"), FLUSH),
             transaction(operation(Kind.WATCH, 1, "none"), operation(Kind.GETDEL, 0, "a"), FLUSH),
             operation(Kind.SKEW, 600_000),
-            flagged(Kind.SET, Operation.AT, 400_250, "dated", "v"),
+            flagged(Kind.SET, KeyValueOperation.AT, 400_250, "dated", "v"),
             operation(Kind.PTTL, 0, "dated"),
-            flagged(Kind.PTTL, Operation.AT, 0, "dated"));
+            flagged(Kind.PTTL, KeyValueOperation.AT, 0, "dated"));
 
     private final KeyValueStore store = new KeyValueStore();
 
-    private static Operation flagged(Kind kind, int flags, long number, String... words) {
-        return new Operation(kind, flags, number, words(words));
+    private static KeyValueOperation flagged(Kind kind, int flags, long number, String... words) {
+        return new KeyValueOperation(kind, flags, number, words(words));
     }
 
-    private static Operation transaction(Operation... operations) {
-        return CommandFormat.transaction(List.of(operations));
+    private static KeyValueOperation transaction(KeyValueOperation... operations) {
+        return KeyValueFormat.transaction(List.of(operations));
     }
 
-    private String apply(Operation... operations) {
-        return text(CommandFormat.replies(store.apply(CommandFormat.command(List.of(operations)))));
+    private String apply(KeyValueOperation... operations) {
+        return text(KeyValueFormat.replies(store.apply(KeyValueFormat.command(List.of(operations)))));
     }
 
-    private Operation watching(String key) {
+    private KeyValueOperation watching(String key) {
         return transaction(operation(Kind.WATCH, Long.parseLong(apply(WATCH).substring(1)), key));
     }
 
@@ -73,10 +73,10 @@ class SecondVersionTest {
 
         byte[] answer = store.apply(frozen(2, "command"));
 
-        assertThat(text(CommandFormat.replies(answer)))
+        assertThat(text(KeyValueFormat.replies(answer)))
                 .isEqualTo(":1 :3 *2 $5 brief $1 a *2 $1 0 *1 $5 brief +OK $-1 :1005000 :0 :0 :1 :1 $3 -42"
                         + " *-1 *2 $3 -42 +OK +OK +OK :250 :400250");
-        assertThat(CommandFormat.command(EVERY_KIND)).isEqualTo(frozen(2, "command"));
+        assertThat(KeyValueFormat.command(EVERY_KIND)).isEqualTo(frozen(2, "command"));
         assertThat(answer).isEqualTo(frozen(2, "answer"));
         assertThat(bytes(store.snapshot())).isEqualTo(frozen(2, "snapshot"));
         store.restore(new ByteArrayInputStream(frozen(2, "snapshot")));
@@ -86,12 +86,12 @@ class SecondVersionTest {
 
     @Test
     void a_command_of_version_1_means_what_it_did() throws IOException {
-        byte[] newKind = CommandFormat.command(List.of(FLUSH));
-        byte[] newFlag = CommandFormat.command(List.of(flagged(Kind.SET, Operation.IF_EQUAL, 0, "a", "1")));
+        byte[] newKind = KeyValueFormat.command(List.of(FLUSH));
+        byte[] newFlag = KeyValueFormat.command(List.of(flagged(Kind.SET, KeyValueOperation.IF_EQUAL, 0, "a", "1")));
         newKind[2] = 1;
         newFlag[2] = 1;
 
-        assertThat(text(CommandFormat.replies(store.apply(newFlag)))).isEqualTo("+OK");
+        assertThat(text(KeyValueFormat.replies(store.apply(newFlag)))).isEqualTo("+OK");
         assertThat(store.apply(newKind)).isEmpty();
         assertThat(bytes(store.snapshot())).startsWith(1);
     }
@@ -99,14 +99,14 @@ class SecondVersionTest {
     @Test
     void expiry_is_a_change_and_a_transaction_that_is_undone_is_none() {
         apply(operation(Kind.SET, 10, "a", "x".repeat(1 << 20)));
-        Operation present = watching("a");
-        Operation missing = watching("b");
+        KeyValueOperation present = watching("a");
+        KeyValueOperation missing = watching("b");
         KeyValueStore.Usage before = store.usage();
-        List<Operation> costly = new ArrayList<>(
+        List<KeyValueOperation> costly = new ArrayList<>(
                 List.of(operation(Kind.PERSIST, 0, "a"), FLUSH, operation(Kind.SET, 5, "b", "x".repeat(1 << 20))));
         costly.addAll(Collections.nCopies(1100, operation(Kind.EXPIRE, 5, "b")));
 
-        assertThat(apply(CommandFormat.transaction(costly)))
+        assertThat(apply(KeyValueFormat.transaction(costly)))
                 .isEqualTo("-EXECABORT Transaction discarded because it would hold up the log; split it");
         assertThat(store.usage()).isEqualTo(before);
         assertThat(apply(present, missing)).isEqualTo("*0 *0");
@@ -117,8 +117,8 @@ class SecondVersionTest {
     @Test
     @Tag("medium")
     void a_deletion_that_is_forgotten_still_counts() {
-        for (int others : new int[] {Deletions.KEPT, Deletions.KEPT + 1}) {
-            Operation watch = watching("a");
+        for (int others : new int[] {RecentDeletions.KEPT, RecentDeletions.KEPT + 1}) {
+            KeyValueOperation watch = watching("a");
             apply(operation(Kind.SET, 0, "a", "1"), operation(Kind.DEL, 0, "a"));
             fill("k", others);
             apply(FLUSH);
@@ -141,7 +141,7 @@ class SecondVersionTest {
     @Test
     void a_listing_is_encoded_in_small_parts_and_outlasts_its_keys() {
         fill("k", 500);
-        Reply listing = store.read(List.of(operation(Kind.KEYS, 0, "*")), 0).get(0);
+        RespReply listing = store.read(List.of(operation(Kind.KEYS, 0, "*")), 0).get(0);
         apply(FLUSH);
 
         assertThat(listing.parts()).allMatch(part -> part.length < 100);
@@ -152,11 +152,12 @@ class SecondVersionTest {
     @Test
     void a_reply_in_resp3_shares_its_values() {
         byte[] likeNil = {'$', '-', '1', '\r', '\n'};
-        Reply reply = Reply.array(List.of(Reply.bulk(likeNil), Reply.NIL, Reply.bulk(""), Reply.NIL))
+        RespReply reply = RespReply.array(
+                        List.of(RespReply.bulk(likeNil), RespReply.NIL, RespReply.bulk(""), RespReply.NIL))
                 .inResp3();
 
         assertThat(reply.parts()).anyMatch(part -> part == likeNil);
-        assertThat(reply.elements()).extracting(Reply::size).containsExactly(11L, 3L, 6L, 3L);
+        assertThat(reply.elements()).extracting(RespReply::size).containsExactly(11L, 3L, 6L, 3L);
     }
 
     @Test
@@ -165,7 +166,7 @@ class SecondVersionTest {
         List<String> found = new ArrayList<>();
         long cursor = 0;
         do {
-            List<Reply> page = store.read(List.of(operation(Kind.SCAN, cursor, "k*", "50")), 0)
+            List<RespReply> page = store.read(List.of(operation(Kind.SCAN, cursor, "k*", "50")), 0)
                     .get(0)
                     .elements();
             cursor = Long.parseLong(text(page.subList(0, 1)).replaceAll(".* ", ""));
@@ -182,7 +183,7 @@ class SecondVersionTest {
         SplittableRandom random = new SplittableRandom(1);
         KeyValueStore other = new KeyValueStore();
         for (int step = 1; step <= 5000; step++) {
-            byte[] command = CommandFormat.command(
+            byte[] command = KeyValueFormat.command(
                     List.of(random.nextBoolean() ? any(random) : transaction(any(random), any(random), any(random))));
             store.advance(step);
             other.advance(step);
@@ -196,7 +197,7 @@ class SecondVersionTest {
     }
 
     /** Also with flags and numbers that no Redis client can send. "Aa" and "BB" share a bucket. */
-    private static Operation any(SplittableRandom random) {
+    private static KeyValueOperation any(SplittableRandom random) {
         Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
         List<String> words = new ArrayList<>();
         while (!kind.takes(words.size())) {

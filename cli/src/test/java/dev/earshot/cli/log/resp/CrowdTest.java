@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 /** Clients whose requests or replies together exceed the budget of a server. */
 class CrowdTest {
     private static final String VALUE = "x".repeat(400_000);
-    private static final String SET = Wire.request(List.of("SET", "page", VALUE));
+    private static final String SET = RawRespClient.request(List.of("SET", "page", VALUE));
 
-    private final Served served = new Served();
+    private final RespTestCluster served = new RespTestCluster();
     private final RespServer server =
-            served.own(new RespServer(served.service(1), Served.OPEN, new RespServer.Budget(64, 4 << 20)));
+            served.own(new RespServer(served.service(1), RespTestCluster.OPEN, new RespServer.Budget(64, 4 << 20)));
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     @AfterEach
@@ -33,7 +33,7 @@ class CrowdTest {
     void large_writes_transactions_and_reads_wait_and_none_is_disconnected() throws Exception {
         List<Callable<List<String>>> clients = new ArrayList<>();
         for (int i = 0; i < 24; i++) {
-            Wire wire = served.connect(server).send(SET.substring(0, 100));
+            RawRespClient wire = served.connect(server).send(SET.substring(0, 100));
             clients.add(() -> {
                 List<String> replies = wire.send(SET.substring(100) + "MULTI\r\n" + SET + "EXEC\r\n")
                         .replies(4);
@@ -51,7 +51,7 @@ class CrowdTest {
     @Test
     @Tag("heavy")
     void clients_that_stop_in_a_large_request_pass_on_their_turns() throws IOException {
-        Wire stalled = served.connect(server).send(SET.substring(0, 100));
+        RawRespClient stalled = served.connect(server).send(SET.substring(0, 100));
         served.connect(server).send(SET.substring(0, 100));
         assertThat(served.connect(server).ask("INCR small")).containsExactly(":1");
 

@@ -16,8 +16,9 @@ import redis.clients.jedis.params.SetParams;
 class JedisTest {
     @Test
     void jedis_connects_with_its_defaults_and_pipelines() throws IOException {
-        try (Served served = new Served()) {
-            RespServer server = served.own(new RespServer(served.service(1), new Access(Served.FREE, null, "secret")));
+        try (RespTestCluster served = new RespTestCluster()) {
+            RespServer server = served.own(
+                    new RespServer(served.service(1), new RespAccessPolicy(RespTestCluster.FREE, null, "secret")));
             var config = DefaultJedisClientConfig.builder()
                     .password("secret")
                     .clientName("test")

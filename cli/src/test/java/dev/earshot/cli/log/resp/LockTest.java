@@ -23,7 +23,7 @@ class LockTest {
     private static final String RELEASE = "DELEX lock IFEQ OWNER\n";
 
     private static final class Contender {
-        Wire wire;
+        RawRespClient wire;
         String owner = "";
         String request = "";
         /** 0 unless it believes that it holds the lock. */
@@ -58,7 +58,7 @@ class LockTest {
     }
 
     private void compete(String release) throws IOException {
-        try (Served served = new Served(LogHost.builder()
+        try (RespTestCluster served = new RespTestCluster(LogHost.builder()
                 .directory(folder)
                 .timeout(Duration.ofMillis(400))
                 .local(3))) {

@@ -92,7 +92,7 @@ class RedisTest {
             "DELEX a", "DELEX k,DELEX k IFEQ 1,DELEX k ifne v,SET k v o IFNE 1",
             "DELIFEQ a b", "DELIFEQ k 1,DELIFEQ k v"));
 
-    private final Served served = new Served();
+    private final RespTestCluster served = new RespTestCluster();
 
     @TempDir
     Path folder;
@@ -187,8 +187,8 @@ class RedisTest {
     void random_pipelines_of_two_clients_get_the_replies_of_redis(int protocol) throws IOException {
         int[] port = new int[1];
         Process redis = redis(port);
-        try (Wire first = new Wire(port[0]);
-                Wire second = new Wire(port[0])) {
+        try (RawRespClient first = new RawRespClient(port[0]);
+                RawRespClient second = new RawRespClient(port[0])) {
             List<Pair> clients = List.of(new Pair(served.connect(1), first), new Pair(served.connect(2), second));
             for (Pair client : clients) {
                 client.ours.ask("HELLO " + protocol);
@@ -204,7 +204,7 @@ class RedisTest {
         }
     }
 
-    private static List<String> shapes(Wire reference) throws IOException {
+    private static List<String> shapes(RawRespClient reference) throws IOException {
         List<String> shapes = new ArrayList<>(List.of(SHAPES.split("[,\n]")));
         for (Map.Entry<String, String> newer : NEWER_SHAPES.entrySet()) {
             if (!reference.ask(newer.getKey()).get(0).startsWith("-")) {
@@ -220,11 +220,11 @@ class RedisTest {
 
     /** One client's connections to both servers. */
     private static final class Pair {
-        final Wire ours;
-        final Wire reference;
+        final RawRespClient ours;
+        final RawRespClient reference;
         private final List<String> queued = new ArrayList<>();
 
-        Pair(Wire ours, Wire reference) {
+        Pair(RawRespClient ours, RawRespClient reference) {
             this.ours = ours;
             this.reference = reference;
         }
@@ -234,7 +234,8 @@ class RedisTest {
                     .limit(1 + random.nextInt(50))
                     .toList();
             StringBuilder bytes = new StringBuilder();
-            requests.forEach(words -> bytes.append(random.nextInt(8) == 0 ? inline(words) : Wire.request(words)));
+            requests.forEach(
+                    words -> bytes.append(random.nextInt(8) == 0 ? inline(words) : RawRespClient.request(words)));
             reference.send(bytes.toString());
             ours.send(bytes.toString());
             for (List<String> request : requests) {
@@ -251,7 +252,7 @@ class RedisTest {
         }
 
         /** The next reply, with keys in order, and of a time that depends on the clock only its number of digits. */
-        private String comparable(Wire wire, String command) throws IOException {
+        private String comparable(RawRespClient wire, String command) throws IOException {
             String line = wire.line();
             if (line.matches(":\\d+")
                     && (command.endsWith("TTL") || (command.endsWith("TIME") && line.charAt(1) < '5'))) {

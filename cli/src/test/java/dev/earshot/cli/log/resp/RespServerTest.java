@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RespServerTest {
     private static final Clock AHEAD = Clock.offset(Clock.systemUTC(), Duration.ofDays(2));
 
-    private Served served = new Served();
+    private RespTestCluster served = new RespTestCluster();
 
     @AfterEach
     void close() throws IOException {
@@ -44,7 +44,7 @@ class RespServerTest {
 
     private void restartWith(LogHost.Builder builder) throws IOException {
         served.close();
-        served = new Served(builder);
+        served = new RespTestCluster(builder);
     }
 
     private long applied(int member) {
@@ -69,7 +69,7 @@ class RespServerTest {
                 .containsExactly("+OK", "$-1", "$-1", "$1 1", ":-2", "+OK", ":1");
         long before = applied(2);
 
-        Wire other = served.connect(2);
+        RawRespClient other = served.connect(2);
         assertThat(other.ask("MGET a b c", "EXISTS a d", "DBSIZE", "TTL a"))
                 .containsExactly("*3 $2 -2 $-1 $1 x", ":1", ":2", ":-1");
         assertThat(applied(2)).isEqualTo(before);
@@ -82,7 +82,7 @@ class RespServerTest {
 
     @Test
     void errors_and_what_clients_send_when_they_connect() throws IOException {
-        Wire wire = served.connect(0);
+        RawRespClient wire = served.connect(0);
 
         assertThat(wire.ask(
                         "GET", "SET a b NX XX", "SET a b EX 0", "SET a b PX 01", "FLY a\r\n+b", "SELECT 1", "HELLO 4"))
@@ -115,7 +115,8 @@ class RespServerTest {
             requests.addAll(List.of("GET n", "PING", "INCR n"));
             replies.addAll(List.of("$4 " + i, "+PONG", ":" + (i + 1)));
         }
-        Wire wire = served.connect(served.serve(served.service(1, Read.STALE, Clock.systemUTC(), Long.MAX_VALUE)));
+        RawRespClient wire =
+                served.connect(served.serve(served.service(1, Read.STALE, Clock.systemUTC(), Long.MAX_VALUE)));
         wire.ask("SET n 1000");
 
         assertThat(wire.ask(requests.toArray(String[]::new))).isEqualTo(replies);
@@ -126,7 +127,7 @@ class RespServerTest {
     @Tag("slow")
     void large_replies_keep_their_place_in_a_pipeline() throws IOException {
         String large = "x".repeat(300_000);
-        Wire wire = served.connect(1);
+        RawRespClient wire = served.connect(1);
         wire.ask("SET a " + large);
 
         assertThat(wire.ask("APPEND a 1", "GET a", "APPEND a 2", "MGET a", "DEL a", "GET a"))
@@ -136,7 +137,7 @@ class RespServerTest {
 
     @Test
     void a_key_is_gone_after_its_time_although_the_log_is_idle() throws IOException {
-        Wire wire = served.connect(1);
+        RawRespClient wire = served.connect(1);
         wire.ask("SET a 1 PX 1");
         long deadline = served.stores.get(1).usage().firstDeadline();
         while (deadline != Long.MAX_VALUE && System.currentTimeMillis() <= deadline + 50) {
@@ -149,7 +150,7 @@ class RespServerTest {
     @Test
     @Tag("slow")
     void a_clock_that_is_ahead_costs_a_command_and_ends_no_key() throws IOException {
-        Wire wire = served.connect(served.serve(served.service(1, Read.LEASE, AHEAD, Long.MAX_VALUE)));
+        RawRespClient wire = served.connect(served.serve(served.service(1, Read.LEASE, AHEAD, Long.MAX_VALUE)));
         wire.ask("SET a 1 EX 86400", "SET large " + "x".repeat(300_000) + " EX 86400");
         long before = applied(1);
 
@@ -182,7 +183,7 @@ class RespServerTest {
     @Tag("slow")
     void malformed_or_oversize_input_closes_that_connection_only() throws IOException {
         RespServer server = served.serve(served.service(0));
-        Wire good = served.connect(server);
+        RawRespClient good = served.connect(server);
         String largest = "x".repeat((1 << 20) - 32 - 3 * 4 - "SETa".length());
         assertThat(good.ask("SET a " + largest)).containsExactly("+OK");
 
@@ -206,7 +207,7 @@ class RespServerTest {
     @Test
     @Tag("slow")
     void a_client_that_has_closed_its_side_gets_its_replies() throws IOException {
-        Wire wire = served.connect(0).send("SET a 1\nGET a\n");
+        RawRespClient wire = served.connect(0).send("SET a 1\nGET a\n");
         wire.socket.shutdownOutput();
 
         assertThat(wire.rest()).isEqualTo("+OK\r\n$1\r\n1\r\n");
@@ -215,10 +216,11 @@ class RespServerTest {
     @Test
     @Tag("slow")
     void connections_their_memory_and_the_store_are_limited() throws IOException {
-        Service service = served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100);
-        RespServer server = served.own(new RespServer(service, Served.OPEN, new RespServer.Budget(2, 100_000)));
-        Wire small = served.connect(server);
-        Wire large = served.connect(server);
+        KeyValueService service = served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100);
+        RespServer server =
+                served.own(new RespServer(service, RespTestCluster.OPEN, new RespServer.Budget(2, 100_000)));
+        RawRespClient small = served.connect(server);
+        RawRespClient large = served.connect(server);
         assertThat(small.ask("SET a 1")).containsExactly("+OK");
         assertThat(large.ask("SET b 1", "GET a", "DEL a"))
                 .containsExactly("-OOM command not allowed when used memory > 'maxmemory'.", "$1 1", ":1");
@@ -230,7 +232,7 @@ class RespServerTest {
 
     @Test
     void writes_that_wait_while_the_store_fills_are_refused() throws IOException {
-        Wire wire = served.connect(served.serve(served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100)));
+        RawRespClient wire = served.connect(served.serve(served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100)));
 
         assertThat(wire.ask("SET a 1", "WATCH a", "MULTI", "SET b 1", "EXEC", "DBSIZE", "SET c 1", "DEL a b c"))
                 .endsWith(":1", "-OOM command not allowed when used memory > 'maxmemory'.", ":1");
@@ -238,8 +240,8 @@ class RespServerTest {
 
     @Test
     void names_count_in_the_budget() throws IOException {
-        Wire wire = served.connect(
-                served.own(new RespServer(served.service(0), Served.OPEN, new RespServer.Budget(2, 9000))));
+        RawRespClient wire = served.connect(
+                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 9000))));
         assertThat(wire.ask("CLIENT SETNAME " + "n".repeat(5000))).containsExactly("+OK");
 
         assertThatThrownBy(() -> wire.ask("EXISTS " + "k".repeat(5000))).isInstanceOf(IOException.class);
@@ -247,8 +249,9 @@ class RespServerTest {
 
     @Test
     void short_words_count_by_the_heap_that_they_take() throws IOException {
-        RespServer server = served.own(new RespServer(served.service(0), Served.OPEN, new RespServer.Budget(2, 4000)));
-        Wire wire = served.connect(server);
+        RespServer server =
+                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 4000)));
+        RawRespClient wire = served.connect(server);
         for (int i = 0; i < 3; i++) {
             assertThat(wire.ask("EXISTS" + " a".repeat(50))).containsExactly(":0");
         }
@@ -261,13 +264,13 @@ class RespServerTest {
     void a_full_log_delays_requests_and_refuses_none() throws IOException {
         restartWith(LogHost.builder().pendingBytes(1));
         RespServer server = served.serve(served.service(1));
-        List<Wire> wires = List.of(served.connect(server), served.connect(server), served.connect(server));
+        List<RawRespClient> wires = List.of(served.connect(server), served.connect(server), served.connect(server));
 
-        for (Wire wire : wires) {
+        for (RawRespClient wire : wires) {
             wire.send("INCR n\r\n".repeat(5000));
         }
 
-        for (Wire wire : wires) {
+        for (RawRespClient wire : wires) {
             assertThat(wire.replies(5000)).allMatch(reply -> reply.startsWith(":"));
         }
         assertThat(wires.get(0).ask("GET n")).containsExactly("$5 15000");
@@ -277,10 +280,10 @@ class RespServerTest {
     @Tag("slow")
     void a_client_that_does_not_read_waits_until_it_does() throws IOException {
         RespServer server = served.serve(served.service(0));
-        Wire other = served.connect(server);
+        RawRespClient other = served.connect(server);
         other.ask("SET a " + "x".repeat(1_000_000));
 
-        Wire lazy = served.connect(server).send("GET a\r\n".repeat(100) + "SET done 1\r\n");
+        RawRespClient lazy = served.connect(server).send("GET a\r\n".repeat(100) + "SET done 1\r\n");
         for (int i = 0; i < 300; i++) {
             assertThat(other.ask("GET done")).containsExactly("$-1");
         }
@@ -295,8 +298,9 @@ class RespServerTest {
     @Tag("slow")
     void without_a_majority_the_outcome_of_a_write_is_unknown_and_only_stale_reads_answer() throws IOException {
         restartWith(LogHost.builder().timeout(Duration.ofMillis(100)).patience(Duration.ofMillis(300)));
-        Wire stale = served.connect(served.serve(served.service(0, Read.STALE, Clock.systemUTC(), Long.MAX_VALUE)));
-        Wire wire = served.connect(0);
+        RawRespClient stale =
+                served.connect(served.serve(served.service(0, Read.STALE, Clock.systemUTC(), Long.MAX_VALUE)));
+        RawRespClient wire = served.connect(0);
         while (!wire.ask("SET a 1").equals(List.of("+OK"))) {
             Thread.onSpinWait();
         }
@@ -341,7 +345,7 @@ class RespServerTest {
     void new_commands_and_the_skew_stay_out_of_the_log_until_all_members_are_upgraded() throws IOException {
         AtomicBoolean isUpgraded = new AtomicBoolean();
         List<RespServer> servers = Stream.of(0, 1, 2)
-                .map(p -> served.serve(new Service(
+                .map(p -> served.serve(new KeyValueService(
                         served.logs.get(p),
                         served.stores.get(p),
                         Read.LINEARIZABLE,
@@ -351,7 +355,7 @@ class RespServerTest {
                         false,
                         Long.MAX_VALUE)))
                 .toList();
-        Wire wire = served.connect(servers.get(0));
+        RawRespClient wire = served.connect(servers.get(0));
         String waits =
                 "-TRYAGAIN the command had no effect: it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 
@@ -372,7 +376,7 @@ class RespServerTest {
 
     @Test
     void writes_depend_on_the_value_and_keep_or_change_the_deadline() throws IOException {
-        Wire wire = served.connect(0);
+        RawRespClient wire = served.connect(0);
 
         assertThat(wire.ask(
                         "SET a 1 IFEQ 1",
@@ -397,7 +401,8 @@ class RespServerTest {
 
     @Test
     void a_password_is_needed_first() throws IOException {
-        RespServer server = served.own(new RespServer(served.service(0), new Access(Served.FREE, null, "secret")));
+        RespServer server = served.own(
+                new RespServer(served.service(0), new RespAccessPolicy(RespTestCluster.FREE, null, "secret")));
         String wrong = "-WRONGPASS invalid username-password pair or user is disabled.";
         String none = "-NOAUTH Authentication required.";
 
@@ -423,7 +428,7 @@ class RespServerTest {
         new TestAuthority("test").issue(files, "p0", Optional.of("127.0.0.1"), TestAuthority.VALID);
         CompletableFuture<String> handshaker = new CompletableFuture<>();
         var tls = new DelegatingSslContext(
-                Access.tls(files.certificate(), files.key().orElseThrow())) {
+                RespAccessPolicy.tls(files.certificate(), files.key().orElseThrow())) {
             @Override
             protected void initEngine(SSLEngine engine) {
                 SSLParameters parameters = engine.getSSLParameters();
@@ -437,13 +442,14 @@ class RespServerTest {
                 engine.setSSLParameters(parameters);
             }
         };
-        RespServer server = served.own(new RespServer(served.service(0), new Access(Served.FREE, tls, "secret")));
+        RespServer server = served.own(
+                new RespServer(served.service(0), new RespAccessPolicy(RespTestCluster.FREE, tls, "secret")));
         var trusting = (JdkSslContext) SslContextBuilder.forClient()
                 .trustManager(files.authority().toFile())
                 .build();
 
-        try (Wire wire =
-                new Wire(trusting.context().getSocketFactory().createSocket(Served.FREE.getAddress(), server.port()))) {
+        try (RawRespClient wire = new RawRespClient(
+                trusting.context().getSocketFactory().createSocket(RespTestCluster.FREE.getAddress(), server.port()))) {
             SSLParameters named = new SSLParameters();
             named.setServerNames(List.of(new SNIHostName("p0")));
             ((SSLSocket) wire.socket).setSSLParameters(named);
@@ -454,11 +460,12 @@ class RespServerTest {
         KeyFiles other =
                 new KeyFiles(files.authority(), folder.resolve("p1.crt"), Optional.of(folder.resolve("p1.key")), "");
         new TestAuthority("test").issue(other, "p1", Optional.empty(), TestAuthority.VALID);
-        assertThatThrownBy(() -> Access.tls(files.certificate(), other.key().orElseThrow()))
+        assertThatThrownBy(() ->
+                        RespAccessPolicy.tls(files.certificate(), other.key().orElseThrow()))
                 .hasMessageContaining("cannot be used: a handshake with them fails");
         InetSocketAddress any = new InetSocketAddress(0);
-        assertThat(new Access(any, tls, "secret").toString()).doesNotContain("secret");
-        assertThatThrownBy(() -> new Access(any, tls, null))
+        assertThat(new RespAccessPolicy(any, tls, "secret").toString()).doesNotContain("secret");
+        assertThatThrownBy(() -> new RespAccessPolicy(any, tls, null))
                 .hasMessageEndingWith("; add --password-file or EARSHOT_PASSWORD");
     }
 }

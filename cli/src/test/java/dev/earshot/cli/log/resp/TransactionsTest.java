@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TransactionsTest {
     private static final String ABORTED = "-EXECABORT Transaction discarded because of previous errors.";
 
-    private final Served served = new Served();
+    private final RespTestCluster served = new RespTestCluster();
 
     @AfterEach
     void close() throws IOException {
@@ -22,7 +22,7 @@ class TransactionsTest {
 
     @Test
     void queued_commands_run_at_exec_and_only_a_refused_one_stops_the_others() throws IOException {
-        Wire wire = served.connect(0);
+        RawRespClient wire = served.connect(0);
 
         assertThat(wire.ask("SET d 100", "MULTI", "DEL d", "CLIENT SETNAME me", "DISCARD", "CLIENT GETNAME", "EXEC"))
                 .containsExactly("+OK", "+OK", "+QUEUED", "+QUEUED", "+OK", "$-1", "-ERR EXEC without MULTI");
@@ -34,8 +34,8 @@ class TransactionsTest {
     @Tag("medium")
     @Test
     void a_watch_sees_each_change_at_another_member_even_if_it_is_taken_back() throws IOException {
-        Wire wire = served.connect(1);
-        Wire other = served.connect(2);
+        RawRespClient wire = served.connect(1);
+        RawRespClient other = served.connect(2);
         other.ask("SET a 1");
 
         for (String change :
@@ -54,7 +54,7 @@ class TransactionsTest {
 
     @Test
     void a_transaction_beyond_a_limit_has_no_effect() throws IOException {
-        Wire wire = served.connect(0);
+        RawRespClient wire = served.connect(0);
         String largest = "SET a " + "x".repeat((1 << 20) - 2 * 32 - 3 * 4 - "SETa".length());
 
         assertThat(wire.ask("MULTI", largest, "EXEC")).endsWith("*1 +OK");
@@ -63,7 +63,7 @@ class TransactionsTest {
         assertThat(wire.ask("MULTI", "INCR n", "MGET a a a", "EXEC", "GET n"))
                 .endsWith("-EXECABORT Transaction discarded because its replies exceed 2 MiB; split it", "$-1");
 
-        Wire full = served.connect(served.serve(served.service(0, Read.STALE, Clock.systemUTC(), 100)));
+        RawRespClient full = served.connect(served.serve(served.service(0, Read.STALE, Clock.systemUTC(), 100)));
         assertThat(full.ask("MULTI", "INCR n", "EXEC")).endsWith(ABORTED);
         assertThat(full.ask("MULTI", "DELEX a IFNE y", "EXEC")).endsWith("*1 :1");
     }
@@ -71,8 +71,8 @@ class TransactionsTest {
     @Test
     void a_transaction_without_an_end_has_no_effect_and_holds_up_nobody_else() throws IOException {
         RespServer server = served.serve(served.service(0));
-        Wire open = served.connect(server);
-        Wire other = served.connect(server);
+        RawRespClient open = served.connect(server);
+        RawRespClient other = served.connect(server);
 
         assertThat(open.ask("MULTI", "INCR d")).containsExactly("+OK", "+QUEUED");
         assertThat(other.ask("INCR d")).containsExactly(":1");

@@ -47,7 +47,7 @@ public final class ClusterCarrier implements Carrier {
     private final Optional<Tls> tls;
     private final AtomicLong dropped = new AtomicLong();
     private final Consumer<String> notices;
-    private List<Link> links = List.of();
+    private List<MemberLink> links = List.of();
     private akka.actor.ActorRef healer;
     private ActorSystem<?> system;
     private boolean owned;
@@ -121,7 +121,7 @@ public final class ClusterCarrier implements Carrier {
                 .withFallback(resource("earshot-cluster.conf"))
                 .withFallback(given)
                 .resolve();
-        Overrides.of(given, all).forEach(line -> MemberLog.warn("ClusterCarrier.system " + line));
+        IgnoredSettings.of(given, all).forEach(line -> MemberLog.warn("ClusterCarrier.system " + line));
         ActorSystemSetup setup =
                 ActorSystemSetup.create(BootstrapSetup.create(all).withClassloader(ActorSystem.class.getClassLoader()));
         if (tls.isPresent()) {
@@ -157,7 +157,7 @@ public final class ClusterCarrier implements Carrier {
         }
         system.systemActorOf(
                 passing(byte[].class, frames),
-                Link.GATE,
+                MemberLink.GATE,
                 MailboxSelector.bounded(1024).withDispatcherFromConfig(DISPATCHER));
         ActorRef<AllDeadLetters> counter =
                 system.systemActorOf(passing(AllDeadLetters.class, this::count), "earshot-dropped", Props.empty());
@@ -174,18 +174,19 @@ public final class ClusterCarrier implements Carrier {
 
     private void link(Consumer<RuntimeException> failed) {
         ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
-        Artery artery = new Artery(classic);
+        ArteryInternals artery = new ArteryInternals(classic);
         links = IntStream.range(0, group.n())
-                .mapToObj(p -> new Link("p" + p, group.members().get(p), artery))
+                .mapToObj(p -> new MemberLink("p" + p, group.members().get(p), artery))
                 .toList();
-        Link self = links.get(group.members().indexOf(own));
-        List<Link> others = links.stream().filter(link -> link != self).toList();
-        Locator locator = new Locator(own, artery, notices, failed);
+        MemberLink self = links.get(group.members().indexOf(own));
+        List<MemberLink> others = links.stream().filter(link -> link != self).toList();
+        MemberAddressCache locator = new MemberAddressCache(own, artery, notices, failed);
         others.forEach(locator::adopt);
         healer = classic.systemActorOf(
-                akka.actor.Props.create(Healer.class, () -> new Healer(self, others, artery, locator, tls))
+                akka.actor.Props.create(
+                                ConnectionHealer.class, () -> new ConnectionHealer(self, others, artery, locator, tls))
                         .withDispatcher(DISPATCHER),
-                Healer.NAME);
+                ConnectionHealer.NAME);
     }
 
     private void count(AllDeadLetters letter) {

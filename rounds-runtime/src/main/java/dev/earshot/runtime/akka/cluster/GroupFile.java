@@ -57,7 +57,7 @@ final class GroupFile {
         }
         try {
             return new GroupFile(
-                            Hocon.read(file, warnings),
+                            HoconReader.read(file, warnings),
                             file.toAbsolutePath().getParent(),
                             warnings,
                             "name",
@@ -87,7 +87,7 @@ final class GroupFile {
                 name,
                 members,
                 code(),
-                path("journal", paths -> paths.journal(text("journal", GroupPaths.JOURNAL))),
+                path("journal", paths -> paths.journal(text("journal", GroupFilePaths.JOURNAL))),
                 section.hasPath("tls")
                         ? Optional.of(within("tls", "authority", "certificate", "key", "store", "password")
                                 .keys(GroupConfig.holders(members.size())))
@@ -196,9 +196,9 @@ final class GroupFile {
         return path(key, paths -> paths.file(text(key, byDefault), holders));
     }
 
-    private <T> T path(String key, Function<GroupPaths, T> read) {
+    private <T> T path(String key, Function<GroupFilePaths, T> read) {
         try {
-            return read.apply(new GroupPaths(folder, warning -> warnings.accept(about(key, warning))));
+            return read.apply(new GroupFilePaths(folder, warning -> warnings.accept(about(key, warning))));
         } catch (IllegalArgumentException e) {
             throw bad(key, e.getMessage());
         }

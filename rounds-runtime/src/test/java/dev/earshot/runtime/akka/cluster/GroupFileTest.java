@@ -221,7 +221,7 @@ class GroupFileTest {
         for (int i = 0; i < 30; i++) {
             write(i + ".conf", ("include \"" + (i + 1) + ".conf\"\n").repeat(2));
         }
-        write("large.conf", " ".repeat(Hocon.MAX_BYTES / 2));
+        write("large.conf", " ".repeat(HoconReader.MAX_BYTES / 2));
 
         refused("include \"back.conf\"", "break the cycle");
         refused("include \"0.conf\"", "more than 100 includes");
@@ -230,7 +230,7 @@ class GroupFileTest {
 
     @Test
     void a_file_past_a_limit_is_refused() {
-        refused("#".repeat(Hocon.MAX_BYTES), "more than 1 MiB");
+        refused("#".repeat(HoconReader.MAX_BYTES), "more than 1 MiB");
         refused("policy " + "{ a ".repeat(50_000), "3: it is nested more than 64 deep");
         refused("classpath = " + "[".repeat(50_000), "3: it is nested more than 64 deep");
         refused("a.".repeat(50_000) + "a = 1", "3: it is nested more than 64 deep");

@@ -233,7 +233,7 @@ final class ClassDigest {
                 add(local.var);
             } else if (instruction instanceof FieldInsnNode field) {
                 member(field.owner, field.name, field.desc);
-                if (opcode == Opcodes.GETSTATIC && !FieldUses.onlyLooks(field)) {
+                if (opcode == Opcodes.GETSTATIC && !FieldLineLocator.onlyLooks(field)) {
                     taken.add(field.name + field.desc);
                 }
             } else if (instruction instanceof MethodInsnNode call) {

@@ -4,7 +4,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.slots.Slots;
-import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.verifier.resolution.Resolution;
 import dev.earshot.verifier.resolution.Unresolved;
 import dev.earshot.verifier.transition.CodePlace;
@@ -310,7 +310,7 @@ public final class ClassFiles {
                 && !isOfJdk(type)
                 && !isOurs(type)
                 && !type.isAnonymousClass()
-                && Kind.of(type) == Kind.OBJECT;
+                && ValueKind.of(type) == ValueKind.OBJECT;
     }
 
     /** Whether the reader reads the class in place of one of the JDK. */

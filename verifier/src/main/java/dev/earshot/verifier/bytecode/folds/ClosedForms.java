@@ -25,28 +25,28 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Solves the recurrences of a fold. Each is a total, part of a {@link Selection}, or a {@link RelativeTotal}. One that
+ * Solves the recurrences of a fold. Each is a total, part of a {@link SelectionRecurrence}, or a {@link WinnerRelativeTotal}. One that
  * reads solved ones is tried again with their values over the earlier elements.
  */
 public final class ClosedForms {
     /** The value of a recurrence after the whole domain, or after an initial part of it. */
     private interface Form {
-        Term after(Domain part);
+        Term after(FoldDomain part);
     }
 
-    private final Domain domain;
+    private final FoldDomain domain;
     private final Term survived;
-    private final Picks forward;
-    private final Picks backward;
+    private final FirstElementEncoder forward;
+    private final FirstElementEncoder backward;
     private final List<Recurrence> all;
     private final Map<Recurrence, Term> somePoint = new LinkedHashMap<>();
     private final Set<Function> constants = new HashSet<>();
     private final Map<Function, Form> forms = new HashMap<>();
     private final Map<Function, Term> increments = new HashMap<>();
-    private final Map<List<Recurrence>, Optional<Selection>> selections = new LinkedHashMap<>();
+    private final Map<List<Recurrence>, Optional<SelectionRecurrence>> selections = new LinkedHashMap<>();
 
     /** Finds closed forms for the recurrences, assuming {@code survived}: that the iteration does not throw. */
-    public ClosedForms(Domain domain, List<Recurrence> recurrences, Term survived, Picks picks) {
+    public ClosedForms(FoldDomain domain, List<Recurrence> recurrences, Term survived, FirstElementEncoder picks) {
         this.survived = survived;
         this.domain = domain;
         this.forward = picks;
@@ -75,14 +75,19 @@ public final class ClosedForms {
      *
      * @param isLess whether the domain's element is strictly less than the other one
      */
-    public static Optional<List<Ranking.Key>> sortKeys(
-            Domain domain, Domain.Restated other, Term isLess, Term isGreater) {
+    public static Optional<List<ElementOrder.Key>> sortKeys(
+            FoldDomain domain, FoldDomain.Reparametrised other, Term isLess, Term isGreater) {
         Term both = Terms.and(domain.member(), other.domain().member());
-        Ranking found = Selection.preference(
-                both, other, Selection.compared(domain, isLess, other.domain()::varies), Terms.not(isLess), isLess);
+        ElementOrder found = SelectionRecurrence.preference(
+                both,
+                other,
+                SelectionRecurrence.compared(domain, isLess, other.domain()::varies),
+                Terms.not(isLess),
+                isLess);
         return found != null
                         && found.tie() == Tie.FIRST
-                        && Validity.follows(both, Terms.eq(isGreater, found.precedes(other.values(), Map.of())))
+                        && LinearArithmeticProver.follows(
+                                both, Terms.eq(isGreater, found.precedes(other.values(), Map.of())))
                 ? Optional.of(found.keys())
                 : Optional.empty();
     }
@@ -135,10 +140,10 @@ public final class ClosedForms {
     /** The term before one particular iteration in an unknown order, with a free choice of what the earlier ones have left. */
     public Term atSomePoint(Term term) {
         if (somePoint.isEmpty() && isOpen(term)) {
-            List<Domain> unknowns = new ArrayList<>();
+            List<FoldDomain> unknowns = new ArrayList<>();
             Map<Recurrence, Term> state = reachable(unknowns);
             Map<Var, Term> chosen = new HashMap<>();
-            unknowns.forEach(each -> chosen.putAll(Subterms.binding(
+            unknowns.forEach(each -> chosen.putAll(SubtermRewriting.binding(
                     each.variables(),
                     forward.independent(List.of()).first(each, List.<Term>copyOf(each.variables())))));
             state.forEach((each, value) -> somePoint.put(each, Rewriting.substitute(value, chosen)));
@@ -155,10 +160,10 @@ public final class ClosedForms {
             throw new Unreadable(
                     "a loop over a hash table uses a result before it is complete; finish it in a loop of its own");
         }
-        Domain.Restated current = domain.another();
+        FoldDomain.Reparametrised current = domain.another();
         return Rewriting.substitute(
                 form.after(domain.where(domain.precedes(Map.of(), current.values()))),
-                Subterms.binding(current.domain().variables(), domain.variables()));
+                SubtermRewriting.binding(current.domain().variables(), domain.variables()));
     }
 
     private Form form(Recurrence recurrence) {
@@ -176,14 +181,15 @@ public final class ClosedForms {
      *
      * @param unknowns receives those variables, with their ranges
      */
-    public Map<Recurrence, Term> reachable(List<Domain> unknowns) {
+    public Map<Recurrence, Term> reachable(List<FoldDomain> unknowns) {
         Map<Function, Term> values = new HashMap<>();
-        for (Selection selection :
+        for (SelectionRecurrence selection :
                 selections.values().stream().flatMap(Optional::stream).toList()) {
             // each key of a map has a winner of its own
             if (selection.alone().keySet().stream().allMatch(each -> each.keys().isEmpty())) {
-                Domain.Restated winner = domain.where(selection.eligible()).another();
-                unknowns.add(winner.domain().with(winner.of(domain.member())).ordered(Ranking.UNKNOWN));
+                FoldDomain.Reparametrised winner =
+                        domain.where(selection.eligible()).another();
+                unknowns.add(winner.domain().with(winner.of(domain.member())).ordered(ElementOrder.UNKNOWN));
                 Term isWon = Terms.and(winner.domain().member(), Terms.not(domain.same(Map.of(), winner.values())));
                 selection
                         .heldBy(winner)
@@ -195,12 +201,12 @@ public final class ClosedForms {
                 all, each -> values.computeIfAbsent(each.symbol(), symbol -> reachable(each, unknowns)));
     }
 
-    private Term reachable(Recurrence recurrence, List<Domain> unknowns) {
+    private Term reachable(Recurrence recurrence, List<FoldDomain> unknowns) {
         if (!domain.isOrdered()
                 && recurrence.keys().isEmpty()
                 && recurrence.step().sort() == Sort.BOOL) {
             Var flag = Var.fresh("flag", Sort.BOOL);
-            unknowns.add(Domain.unordered(List.of(flag), Literal.TRUE));
+            unknowns.add(FoldDomain.unordered(List.of(flag), Literal.TRUE));
             return flag;
         }
         Term before = tryBefore(recurrence);
@@ -219,7 +225,7 @@ public final class ClosedForms {
             return otherwise;
         }
         Term isOwn = Terms.eq(recurrence.keys().get(0), domain.variables().get(0));
-        return Validity.follows(Terms.not(isOwn), Terms.eq(recurrence.step(), recurrence.current()))
+        return LinearArithmeticProver.follows(Terms.not(isOwn), Terms.eq(recurrence.step(), recurrence.current()))
                 ? Terms.ite(isOwn, recurrence.initial(), otherwise)
                 : otherwise;
     }
@@ -261,7 +267,7 @@ public final class ClosedForms {
                 Term after = Recurrence.in(Recurrence.state(all, Recurrence::step), before);
                 if (!isOpen(increment)
                         && monoid.canTotal(increment)
-                        && Validity.follows(
+                        && LinearArithmeticProver.follows(
                                 Terms.and(domain.member(), survived),
                                 Terms.eq(after, monoid.plus(before, increment)))) {
                     Term initial = Recurrence.in(Recurrence.state(all, Recurrence::initial), before);
@@ -284,7 +290,7 @@ public final class ClosedForms {
                 || !counter.guard().equals(Literal.TRUE)
                 || forms.containsKey(symbol)
                 || open().isEmpty()
-                || !Validity.follows(domain.member(), Terms.le(zero, increment))) {
+                || !LinearArithmeticProver.follows(domain.member(), Terms.le(zero, increment))) {
             return;
         }
         Term isAtStart = Terms.eq(counter.current(), counter.initial());
@@ -304,10 +310,11 @@ public final class ClosedForms {
         tryTotal(all.get(all.size() - 1));
     }
 
-    private Optional<Selection> selection(List<Recurrence> group) {
+    private Optional<SelectionRecurrence> selection(List<Recurrence> group) {
         // a selection says nothing of a map at other keys, which the premise may read
         Term premise = group.stream().allMatch(each -> each.keys().isEmpty()) ? survived : Literal.TRUE;
-        return selections.computeIfAbsent(group, it -> Optional.ofNullable(Selection.of(domain, group, premise)));
+        return selections.computeIfAbsent(
+                group, it -> Optional.ofNullable(SelectionRecurrence.of(domain, group, premise)));
     }
 
     private void trySelection(Recurrence recurrence) {
@@ -315,13 +322,13 @@ public final class ClosedForms {
             return;
         }
         selection(closure(recurrence)).ifPresent(selection -> {
-            Picks picks = picks(selection, recurrence.keys());
+            FirstElementEncoder picks = picks(selection, recurrence.keys());
             List<Recurrence> group = List.copyOf(selection.alone().keySet());
-            Map<Domain, List<Term>> winners = new HashMap<>();
+            Map<FoldDomain, List<Term>> winners = new HashMap<>();
             for (Recurrence each : group) {
                 if (each.keys().equals(recurrence.keys())) {
                     forms.putIfAbsent(each.symbol(), part -> {
-                        Domain ranked = selection.ranked(part);
+                        FoldDomain ranked = selection.ranked(part);
                         List<Term> won = winners.computeIfAbsent(
                                 ranked,
                                 it -> picks.first(
@@ -334,7 +341,7 @@ public final class ClosedForms {
     }
 
     /** If nothing is known of the winner, each key of a set, map or array may have another. */
-    private Picks picks(Selection selection, List<Var> keys) {
+    private FirstElementEncoder picks(SelectionRecurrence selection, List<Var> keys) {
         return switch (selection.preference().tie()) {
             case FIRST -> forward;
             case LAST -> backward;
@@ -353,10 +360,10 @@ public final class ClosedForms {
         }
         selection(others).ifPresent(selection -> {
             for (Monoid monoid : Monoid.of(recurrence.step().sort())) {
-                RelativeTotal relative = new RelativeTotal(recurrence, monoid, selection);
+                WinnerRelativeTotal relative = new WinnerRelativeTotal(recurrence, monoid, selection);
                 if (relative.isInductive(domain)) {
                     forms.put(recurrence.symbol(), part -> {
-                        Domain ranked = selection.ranked(part);
+                        FoldDomain ranked = selection.ranked(part);
                         return Terms.ite(
                                 ranked.exists(),
                                 picks(selection, recurrence.keys())

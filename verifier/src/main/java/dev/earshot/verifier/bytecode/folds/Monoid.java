@@ -47,10 +47,10 @@ enum Monoid {
         return this != SUM || weights(each) != null;
     }
 
-    Term total(Domain domain, Term each) {
+    Term total(FoldDomain domain, Term each) {
         if (this == AND) {
             // a condition on one key of a map is stated without the other keys
-            Domain failing = domain.where(Terms.and(
+            FoldDomain failing = domain.where(Terms.and(
                     each.operands(Operator.OR).stream().map(Terms::not).toList()));
             return failing.reduced().domain().variables().isEmpty() ? Terms.not(failing.exists()) : domain.forAll(each);
         }
@@ -77,18 +77,19 @@ enum Monoid {
             weights.merge(literal.value(), when, Terms::or);
             return true;
         }
-        List<Term> choices = Subterms.find(term, part -> part.sort() == Sort.INT && Subterms.is(Operator.ITE, part));
+        List<Term> choices =
+                SubtermRewriting.find(term, part -> part.sort() == Sort.INT && SubtermRewriting.is(Operator.ITE, part));
         if (choices.isEmpty() || budget[0]-- == 0) {
             return false;
         }
         Apply choice = (Apply) choices.get(0);
         return weigh(
-                        Subterms.replace(term, choice, choice.argument(1)),
+                        SubtermRewriting.replace(term, choice, choice.argument(1)),
                         Terms.and(when, choice.argument(0)),
                         weights,
                         budget)
                 && weigh(
-                        Subterms.replace(term, choice, choice.argument(2)),
+                        SubtermRewriting.replace(term, choice, choice.argument(2)),
                         Terms.and(when, Terms.not(choice.argument(0))),
                         weights,
                         budget);

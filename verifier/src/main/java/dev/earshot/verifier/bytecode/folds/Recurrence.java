@@ -51,12 +51,13 @@ public record Recurrence(Function symbol, List<Var> keys, Term guard, Term initi
             marked.put(symbol, mark);
             byMark.put(mark, entry);
         }
-        return Subterms.replace(Rewriting.rename(term, marked), incoming, part -> {
+        return SubtermRewriting.replace(Rewriting.rename(term, marked), incoming, part -> {
             Map.Entry<Recurrence, Term> entry = part instanceof Apply apply ? byMark.get(apply.symbol()) : null;
             return entry == null
                     ? part
                     : Rewriting.substitute(
-                            entry.getValue(), Subterms.binding(entry.getKey().keys, ((Apply) part).arguments()));
+                            entry.getValue(),
+                            SubtermRewriting.binding(entry.getKey().keys, ((Apply) part).arguments()));
         });
     }
 
@@ -92,15 +93,15 @@ public record Recurrence(Function symbol, List<Var> keys, Term guard, Term initi
         List<Term> congruence = new ArrayList<>();
         for (Recurrence other : all) {
             if (!other.keys.isEmpty() && keys.containsAll(other.keys)) {
-                for (Term read : Subterms.find(step, other::isAppliedIn)) {
+                for (Term read : SubtermRewriting.find(step, other::isAppliedIn)) {
                     List<Term> equal = new ArrayList<>();
-                    Subterms.binding(other.keys, ((Apply) read).arguments())
+                    SubtermRewriting.binding(other.keys, ((Apply) read).arguments())
                             .forEach((key, at) -> equal.add(Terms.eq(key, at)));
                     congruence.add(Terms.implies(Terms.and(equal), Terms.eq(read, other.current())));
-                    local = Subterms.replace(local, read, other.current());
+                    local = SubtermRewriting.replace(local, read, other.current());
                 }
             }
         }
-        return Validity.follows(Terms.and(congruence), Terms.eq(step, local)) ? withStep(local) : this;
+        return LinearArithmeticProver.follows(Terms.and(congruence), Terms.eq(step, local)) ? withStep(local) : this;
     }
 }

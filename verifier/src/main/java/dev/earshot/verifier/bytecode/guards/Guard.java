@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.guards;
 
-import dev.earshot.specs.loading.Specifications;
+import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import dev.earshot.verifier.transition.CodePlace;
@@ -29,7 +29,7 @@ public record Guard(CodePlace where, String text, boolean isShared, List<List<Ed
     /** Those of {@code send} and {@code update} and of all that they call, by file and line. */
     public static List<Guard> of(Protocol<?> protocol) {
         CalledMethods called = new CalledMethods(protocol.type());
-        Set<Code> stated = called.from(Specifications.all(protocol.type()), Set.of("specify"));
+        Set<Code> stated = called.from(SpecificationLookup.all(protocol.type()), Set.of("specify"));
         // round by round, since a method that two inherit may call another one in each
         return protocol.rounds().stream()
                 .flatMap(round -> called.from(List.of(round), Set.of("send", "update")).stream())

@@ -2,7 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.values.Datums;
+import dev.earshot.verifier.bytecode.values.DatumParts;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayDeque;
@@ -80,8 +80,9 @@ final class CallStack {
 
     /** The record classes in the datum, nested as they are there. */
     private static List<?> shape(Datum datum) {
-        List<?> parts =
-                Datums.parts(Datum.target(datum)).stream().map(CallStack::shape).toList();
+        List<?> parts = DatumParts.parts(Datum.target(datum)).stream()
+                .map(CallStack::shape)
+                .toList();
         return Datum.target(datum) instanceof Datum.Product product ? List.of(product.type(), parts) : parts;
     }
 }

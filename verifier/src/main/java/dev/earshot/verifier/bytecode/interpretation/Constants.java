@@ -2,16 +2,16 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.lockstep.Inside;
-import dev.earshot.specs.types.ObjectClass;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.specs.values.ContentOrder;
-import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.library.Library;
-import dev.earshot.verifier.bytecode.values.Keys;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -87,12 +87,12 @@ public final class Constants {
                 ? EnumSet.class
                 : live.object().getClass();
         if (ClassFiles.isHelper(type) && owners.put(live.object(), field) == null) {
-            List<Datum> parts = ObjectClass.of(type).fields().stream()
+            List<Datum> parts = ObjectReflection.of(type).fields().stream()
                     .map(each -> owned(each, live.object()).datum())
                     .toList();
             return parts.contains(null) ? value : new Val.Data(new Datum.Product(type, parts));
         }
-        if ((Library.isCollection(type) || type == EnumSet.class || type.isArray())
+        if ((LibraryMethodLookup.isCollection(type) || type == EnumSet.class || type.isArray())
                 && owners.put(live.object(), field) == null) {
             Datum content = keyed(live.object(), type, Set.of());
             return content == null ? value : new Val.Data(content);
@@ -102,7 +102,7 @@ public final class Constants {
 
     /** Whether the value holds a mutable object of the process that was read. */
     public boolean holdsOwned(Object value) {
-        return Parts.any(value, owners::containsKey);
+        return CompositeValues.any(value, owners::containsKey);
     }
 
     /** The rows of an array belong to its owner, unless they are held twice. */
@@ -115,19 +115,21 @@ public final class Constants {
 
     /** A collection or array as data; null if it is too large, or holds what is none. */
     Datum keyed(Object object, Class<?> type, Set<Object> sharers) {
-        Datum.Keyed keyed = Keys.empty(type);
-        Object[] parts = Parts.of(object);
+        Datum.Keyed keyed = SymbolicCollections.empty(type);
+        Object[] parts = CompositeValues.of(object);
         try {
             for (int i = 0; i < parts.length; i++) {
                 Datum part = parts[i] == null && type.isArray() ? Datum.Maybe.NULL : element(object, parts[i], sharers);
-                Datum value = object instanceof Map<?, ?> ? datum(parts[++i]) : Keys.NOTHING;
+                Datum value = object instanceof Map<?, ?> ? datum(parts[++i]) : SymbolicCollections.NOTHING;
                 if (part == null
                         || value == null
                         || parts.length > MOST_ELEMENTS
                         || !keyed.origin().isIndexed() && !(part instanceof Datum.Atom)) {
                     return null;
                 }
-                keyed = object instanceof Map<?, ?> ? Keys.put(keyed, part, value) : Keys.add(keyed, part);
+                keyed = object instanceof Map<?, ?>
+                        ? SymbolicCollections.put(keyed, part, value)
+                        : SymbolicCollections.add(keyed, part);
             }
         } catch (Unreadable noData) {
             return null;
@@ -183,7 +185,7 @@ public final class Constants {
                     : null;
         }
         if (object instanceof OptionalInt || object instanceof OptionalLong) {
-            Object[] content = Parts.of(object);
+            Object[] content = CompositeValues.of(object);
             return new Datum.Product(
                     object.getClass(), List.of(content.length == 0 ? Datum.Maybe.NULL : datum(content[0])));
         }
@@ -209,7 +211,7 @@ public final class Constants {
         if (object instanceof Float || object instanceof Double) {
             throw Instructions.floating();
         }
-        if (object != null && Library.isImmutable(object.getClass())) {
+        if (object != null && LibraryMethodLookup.isImmutable(object.getClass())) {
             return keyed(object, Datum.Origin.of(object.getClass()).family(), Set.of(Datum.Origin.FOREIGN));
         }
         return object instanceof Record record ? product(record) : null;
@@ -217,7 +219,7 @@ public final class Constants {
 
     private Datum product(Record record) {
         List<Datum> components = new ArrayList<>();
-        RecordClass type = RecordClass.of(record.getClass());
+        RecordReflection type = RecordReflection.of(record.getClass());
         for (int i = 0; i < type.size(); i++) {
             Object value = type.get(record, i);
             Datum datum = value == null ? Datum.Maybe.NULL : datum(value);
@@ -227,10 +229,10 @@ public final class Constants {
             components.add(unboxed(new Val.Data(datum), type.erasure(i)).datum());
         }
         try {
-            if (Inside.writes(machine.model.protocol, record.getClass())) {
+            if (ProtocolStructure.writes(machine.model.protocol, record.getClass())) {
                 type.makeExactly(type.parts(record), (held, given) -> ContentOrder.compare(held, given) != 0);
             }
-        } catch (RecordClass.Rejected e) {
+        } catch (RecordReflection.Rejected e) {
             throw new Unreadable("a constant cannot be copied, since " + e.getMessage() + "; use a static method");
         }
         return new Datum.Product(record.getClass(), components);
@@ -239,7 +241,7 @@ public final class Constants {
     /** Whether the two have the same content, regardless of the author's {@code equals}. */
     public static boolean areSame(Object one, Object two) {
         if (one instanceof Record left && two instanceof Record right && left.getClass() == right.getClass()) {
-            RecordClass type = RecordClass.of(left.getClass());
+            RecordReflection type = RecordReflection.of(left.getClass());
             return IntStream.range(0, type.size()).allMatch(i -> areSame(type.get(left, i), type.get(right, i)));
         }
         if (one instanceof Optional<?> left && two instanceof Optional<?> right) {

@@ -1,10 +1,10 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -29,7 +29,7 @@ public final class Construction {
                     "new");
         }
         boolean isPart = RoundProcess.class.isAssignableFrom(type) && machine.target.inConstructor;
-        if (!isPart && !type.isRecord() && !Library.isCollection(type) && !ClassFiles.isHelper(type)) {
+        if (!isPart && !type.isRecord() && !LibraryMethodLookup.isCollection(type) && !ClassFiles.isHelper(type)) {
             throw new Unreadable(
                     "new " + type.getSimpleName()
                             + "; only your own classes, arrays, lists, sets and maps are made in rounds and claims: "
@@ -70,7 +70,7 @@ public final class Construction {
             return new Val.Live(new Model.Unbuilt(type, call.descriptor(), arguments));
         }
         if (ClassFiles.isHelper(type)) {
-            List<Val> zeros = ObjectClass.of(type).fields().stream()
+            List<Val> zeros = ObjectReflection.of(type).fields().stream()
                     .map(field -> zero(field.getType()))
                     .toList();
             arguments.add(0, call.machine().iteration.construct(call.with(zeros), type));
@@ -83,7 +83,7 @@ public final class Construction {
         Call before = call.apart();
         Val made = record(call, allocated);
         if (made instanceof Val.Data data && call.target().kind != Target.Kind.CLAIM) {
-            RecordCopies.require(before, (Datum.Product) data.datum());
+            RecordCopyCheck.require(before, (Datum.Product) data.datum());
         }
         return made;
     }

@@ -9,7 +9,7 @@ import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.ComparatorKey;
 import dev.earshot.verifier.bytecode.values.Convert;
-import dev.earshot.verifier.bytecode.values.Datums;
+import dev.earshot.verifier.bytecode.values.DatumParts;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -200,7 +200,7 @@ public final class Equality {
                 && isWritten(call.machine(), call.files().selected(product.type(), method, descriptor))) {
             throw call.refusal(call.name() + " of values of " + product.type().getSimpleName() + ", which has " + what);
         }
-        Datums.parts(datum).forEach(part -> refuseWritten(call, part, method, descriptor, what));
+        DatumParts.parts(datum).forEach(part -> refuseWritten(call, part, method, descriptor, what));
     }
 
     /** What {@code equals} of the JDK, the library, or of a record gives for values that are not null. */

@@ -2,8 +2,8 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Round;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.FieldUses;
-import dev.earshot.verifier.bytecode.classes.Mentions;
+import dev.earshot.verifier.bytecode.classes.FieldLineLocator;
+import dev.earshot.verifier.bytecode.classes.MentionedConstants;
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.purity.Assertions;
@@ -109,11 +109,14 @@ final class Fields {
             boolean mayWrite = !code.method().name.equals("<clinit>")
                     && all.stream()
                             .anyMatch(it -> it.getOpcode() >= Opcodes.IASTORE && it.getOpcode() <= Opcodes.SASTORE);
-            if (mayWrite && !step.site().isIn(code) && all.stream().anyMatch(it -> FieldUses.uses(it, field, code))) {
+            if (mayWrite
+                    && !step.site().isIn(code)
+                    && all.stream().anyMatch(it -> FieldLineLocator.uses(it, field, code))) {
                 return false;
             }
         }
-        Set<String> reached = Mentions.ofInitialisers(step.machine().model.protocol, field.getDeclaringClass());
+        Set<String> reached =
+                MentionedConstants.ofInitialisers(step.machine().model.protocol, field.getDeclaringClass());
         // the JDK hands out the constants of an enum, so code need not name them
         return !Modifier.isPublic(field.getModifiers())
                 && step.machine()

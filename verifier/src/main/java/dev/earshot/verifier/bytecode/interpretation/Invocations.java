@@ -3,8 +3,8 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.library.Library;
-import dev.earshot.verifier.bytecode.library.Trait;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
+import dev.earshot.verifier.bytecode.library.LibraryMethodTrait;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -96,9 +96,11 @@ final class Invocations {
     private static void requireRow(Method method) {
         Class<?> owner = method.getDeclaringClass();
         // a private one is a lambda in a default method of a function
-        if (Library.covers(owner)
+        if (LibraryMethodLookup.covers(owner)
                 && !Modifier.isPrivate(method.getModifiers())
-                && Library.row(method).filter(row -> !row.is(Trait.UNREAD)).isEmpty()) {
+                && LibraryMethodLookup.row(method)
+                        .filter(row -> !row.is(LibraryMethodTrait.UNREAD))
+                        .isEmpty()) {
             throw Suggestions.unknown(owner, method.getName());
         }
     }

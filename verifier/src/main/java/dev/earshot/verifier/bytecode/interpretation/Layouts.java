@@ -2,13 +2,13 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.Part;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.Place;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.types.TypePath;
+import dev.earshot.specs.types.TypeResolver;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.Mentions;
+import dev.earshot.verifier.bytecode.classes.MentionedConstants;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.formula.Function;
@@ -55,7 +55,7 @@ final class Layouts {
         }
     }
 
-    private final Scope scope;
+    private final TypeResolver scope;
     private final Set<String> taken = new HashSet<>(Vocabulary.TAKEN);
     /** The classes of the process, whose type variables are the types of its values. */
     private final Set<Class<?>> process = new HashSet<>();
@@ -74,13 +74,13 @@ final class Layouts {
 
     /** Whether strings come from outside. Otherwise each is a constant of the code, as no operation makes one. */
     boolean hasOpenTexts() {
-        return isAltered || hasText(Place.of(scope.input()));
+        return isAltered || hasText(TypePath.of(scope.input()));
     }
 
-    private static boolean hasText(Place place) {
-        return place.type().kind() == Kind.STRING
+    private static boolean hasText(TypePath place) {
+        return place.type().kind() == ValueKind.STRING
                 || place.recursion().isPresent()
-                || (place.type().kind() == Kind.SEALED ? place.alternatives() : place.parts())
+                || (place.type().kind() == ValueKind.SEALED ? place.alternatives() : place.parts())
                         .stream().anyMatch(Layouts::hasText);
     }
 
@@ -91,7 +91,7 @@ final class Layouts {
                 "String",
                 Stream.concat(
                                 Stream.of(""),
-                                Mentions.of(protocol).stream()
+                                MentionedConstants.of(protocol).stream()
                                         .filter(String.class::isInstance)
                                         .map(String.class::cast))
                         .distinct()
@@ -99,7 +99,7 @@ final class Layouts {
                         .map(text -> '"' + text + '"')
                         .toList());
         this.isLate = isLate;
-        this.scope = Scope.of(process);
+        this.scope = TypeResolver.of(process);
         for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
             this.process.add(c);
         }
@@ -117,7 +117,7 @@ final class Layouts {
         return candidate;
     }
 
-    Layout ofField(Part part, Field field) {
+    Layout ofField(SequencePart part, Field field) {
         try {
             return whole(
                     unused(part.prefix() + field.getName()),
@@ -133,31 +133,33 @@ final class Layouts {
     Optional<Layout> ofInput() {
         ValueType type = scope.input();
         try {
-            return type.kind() == Kind.VOID ? Optional.empty() : Optional.of(whole("input", type, true, Owner.INPUT));
+            return type.kind() == ValueKind.VOID
+                    ? Optional.empty()
+                    : Optional.of(whole("input", type, true, Owner.INPUT));
         } catch (Unreadable problem) {
             throw new Unreadable("the input: " + problem.getMessage());
         }
     }
 
     /** What may arrive in place of the messages of a round: neither null nor something that holds null. */
-    Layout ofMessages(Part part, Class<?> round) {
+    Layout ofMessages(SequencePart part, Class<?> round) {
         return whole(unused("said"), part.scope(scope).message(round), true, Owner.MESSAGE);
     }
 
     private Layout whole(String name, ValueType type, boolean set, Owner owner) {
-        Place.of(type).recursion().ifPresent(place -> {
+        TypePath.of(type).recursion().ifPresent(place -> {
             throw new Unreadable("type " + place.type().raw().getSimpleName() + " holds itself" + place.where()
                     + ", so that its values have no largest size; keep what is needed of it in fields");
         });
         parts = 0;
-        return of(name, Place.of(type), set, owner);
+        return of(name, TypePath.of(type), set, owner);
     }
 
     /**
      * A layout whose functions are called by the name, which has been given out, or are called by names that begin with
      * it and are given out here; nullable unless it is known to be set.
      */
-    private Layout of(String name, Place place, boolean set, Owner owner) {
+    private Layout of(String name, TypePath place, boolean set, Owner owner) {
         if (!set) {
             Layout content = of(name, place, true, owner);
             return new Layout.Maybe(owner.function(unused(name + ".set"), Sort.BOOL), content, false);
@@ -168,7 +170,7 @@ final class Layouts {
         }
         ValueType type = place.type();
         // a queue from outside could be a PriorityQueue
-        if (type.kind() == Kind.COLLECTION
+        if (type.kind() == ValueKind.COLLECTION
                 && owner.role() == Role.STATE
                 && Datum.Origin.of(type.raw()).isQueue()) {
             return keyed(name, place, owner);
@@ -204,7 +206,7 @@ final class Layouts {
                         type.raw(),
                         List.of(of(
                                 unused(name + ".value"),
-                                Place.of(ValueType.of(
+                                TypePath.of(ValueType.of(
                                         Convert.box(place.parts().get(0).type().raw()))),
                                 false,
                                 owner)));
@@ -235,7 +237,7 @@ final class Layouts {
         return variable.getName();
     }
 
-    private static Layout members(String name, Place place, Owner owner) {
+    private static Layout members(String name, TypePath place, Owner owner) {
         if (owner.isEntry()) {
             throw new Unreadable(
                     "a PidSet in a PidMap" + place.where() + "; use numbers, enums, values, options or records there");
@@ -243,7 +245,7 @@ final class Layouts {
         return new Layout.Members(owner.predicate(name));
     }
 
-    private Layout table(String name, Place place, Owner owner) {
+    private Layout table(String name, TypePath place, Owner owner) {
         if (owner != Owner.STATE && !(isLate && owner == Owner.MESSAGE)) {
             throw new Unreadable("a PidMap in "
                     + (owner.isEntry()
@@ -255,7 +257,7 @@ final class Layouts {
                 of(name, place.parts().get(0), true, owner == Owner.STATE ? Owner.ENTRY : Owner.MESSAGE_ENTRY));
     }
 
-    private Layout keyed(String name, Place place, Owner owner) {
+    private Layout keyed(String name, TypePath place, Owner owner) {
         Datum.Origin origin = Datum.Origin.of(place.type().raw());
         if (owner == Owner.MESSAGE
                 || owner == Owner.MESSAGE_ENTRY
@@ -284,7 +286,7 @@ final class Layouts {
         if (origin.family() == Set.class) {
             return new Layout.Keyed(origin.type(), key, extent, Optional.empty(), Optional.empty());
         }
-        Place element = place.parts().get(place.parts().size() - 1);
+        TypePath element = place.parts().get(place.parts().size() - 1);
         boolean isSet = !origin.type().isArray() || element.type().raw().isPrimitive() || owner.role() != Role.STATE;
         Layout content = of(unused(name + ".at"), element, isSet, entry);
         return new Layout.Keyed(
@@ -304,9 +306,9 @@ final class Layouts {
                         && product.components().stream().allMatch(Layouts::isFlat);
     }
 
-    private Layout product(String name, Place place, Owner owner) {
+    private Layout product(String name, TypePath place, Owner owner) {
         List<Layout> components = new ArrayList<>();
-        for (Place part : place.parts()) {
+        for (TypePath part : place.parts()) {
             String component = place.type().components().get(components.size()).name();
             boolean set = part.type().raw().isPrimitive() || owner.role() == Role.ENVIRONMENT;
             components.add(of(unused(name + "." + component), part, set, owner));
@@ -314,10 +316,10 @@ final class Layouts {
         return new Layout.Product(place.type().raw(), components);
     }
 
-    private Layout choice(String name, Place place, Owner owner) {
+    private Layout choice(String name, TypePath place, Owner owner) {
         String sealed = place.type().raw().getSimpleName();
         List<Layout.Case> cases = new ArrayList<>();
-        for (Place alternative : place.alternatives()) {
+        for (TypePath alternative : place.alternatives()) {
             Class<?> type = alternative.type().raw();
             cases.add(new Layout.Case(type, of(unused(name + "." + type.getSimpleName()), alternative, true, owner)));
         }

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.flow.FlowNode;
-import dev.earshot.verifier.bytecode.flow.Liveness;
+import dev.earshot.verifier.bytecode.flow.LiveVariables;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -164,7 +164,7 @@ public final class Loop {
         Map<Object, Val> state = new LinkedHashMap<>();
         for (int i = 0; i < frame.locals.length; i++) {
             if (frame.locals[i] != Val.Unset.UNSET
-                    && Liveness.isLive(activation.code.method().instructions, at.first, i)) {
+                    && LiveVariables.isLive(activation.code.method().instructions, at.first, i)) {
                 state.put(new Local(activation, i), frame.locals[i]);
             }
         }

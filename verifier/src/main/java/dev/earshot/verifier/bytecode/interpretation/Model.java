@@ -3,16 +3,16 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.specs.Parameter;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.Inside;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.Part;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.values.ArrayLengths;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Fitting;
+import dev.earshot.verifier.bytecode.values.FixedArrayLengths;
 import dev.earshot.verifier.bytecode.values.Gathering;
-import dev.earshot.verifier.bytecode.values.PartField;
+import dev.earshot.verifier.bytecode.values.SequencePartField;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
 import dev.earshot.verifier.formula.Function;
@@ -38,12 +38,12 @@ import java.util.stream.Stream;
 /** What an algorithm is made of: state variables, parameters, constants, and a live process. */
 public final class Model {
     private final RoundProcess<?, ?> sample;
-    private final Part whole;
+    private final SequencePart whole;
     /** The objects of the sample and of its parts. */
-    private final Map<Object, Part> samples = new IdentityHashMap<>();
+    private final Map<Object, SequencePart> samples = new IdentityHashMap<>();
     /** By second part, its initial state. */
-    private final Map<Part, Started> started = new HashMap<>();
-    /** By {@link PartField#key}, as are the other maps of fields. */
+    private final Map<SequencePart, Started> started = new HashMap<>();
+    /** By {@link SequencePartField#key}, as are the other maps of fields. */
     private final Map<Object, StateVariable> variables = new LinkedHashMap<>();
 
     private final Map<Field, Function> parameters = new LinkedHashMap<>();
@@ -69,18 +69,18 @@ public final class Model {
         this.protocol = protocol;
         this.order = protocol.roundOrder();
         this.layouts = new Layouts(protocol, isLate);
-        this.whole = Inside.whole(protocol);
+        this.whole = ProtocolStructure.whole(protocol);
         whole.all().forEach(part -> samples.put(part.in(sample), part));
-        List<Part> owners = Inside.owners(protocol);
+        List<SequencePart> owners = ProtocolStructure.owners(protocol);
         for (int i = 0; i < owners.size(); i++) {
-            Part part = owners.get(i);
+            SequencePart part = owners.get(i);
             Field field = protocol.fields().fields().get(i);
             try {
                 variables.put(
-                        PartField.key(part, field),
+                        SequencePartField.key(part, field),
                         new StateVariable(part.prefix() + field.getName(), layouts.ofField(part, field)));
             } catch (Unreadable problem) {
-                refused.put(PartField.key(part, field), problem);
+                refused.put(SequencePartField.key(part, field), problem);
             }
         }
         if (!protocol.parameters().isEmpty()) {
@@ -140,18 +140,18 @@ public final class Model {
         return new Val.Process(process.pid(), process.view().of(samples.get(object)));
     }
 
-    public Part whole() {
+    public SequencePart whole() {
         return whole;
     }
 
     /** What the view sees. */
-    public Part part(View view) {
+    public SequencePart part(View view) {
         return view.part() == null ? whole : view.part();
     }
 
     /** The part that has the field with this key. */
-    public Part owner(Object key) {
-        return key instanceof PartField field ? field.part() : whole;
+    public SequencePart owner(Object key) {
+        return key instanceof SequencePartField field ? field.part() : whole;
     }
 
     /**
@@ -186,17 +186,18 @@ public final class Model {
     /** The initial state of a second part at process p, in terms of the present state of the first. */
     public record Started(Var p, Map<Object, Datum> values, List<Definedness> defined) {}
 
-    public Map<Part, Started> started() {
+    public Map<SequencePart, Started> started() {
         return started;
     }
 
     /** Gives a part the state and the constants that it has in the sample. */
-    public void asInSample(Part part, Map<Object, Val> heap) {
-        heap.keySet().removeIf(key -> key instanceof PartField field && part.contains(field.part()));
+    public void asInSample(SequencePart part, Map<Object, Val> heap) {
+        heap.keySet().removeIf(key -> key instanceof SequencePartField field && part.contains(field.part()));
         variables.keySet().stream()
                 .filter(key -> part.contains(owner(key)))
                 .forEach(key -> heap.put(
-                        key, constants.owned(PartField.of(key), owner(key).in(sample))));
+                        key,
+                        constants.owned(SequencePartField.of(key), owner(key).in(sample))));
     }
 
     public Val self() {
@@ -212,7 +213,7 @@ public final class Model {
 
     /** Whether the field is one of the state, which holds data. */
     public boolean isVariable(Field field) {
-        return variables.keySet().stream().map(PartField::of).anyMatch(field::equals);
+        return variables.keySet().stream().map(SequencePartField::of).anyMatch(field::equals);
     }
 
     public List<StateVariable> variables() {
@@ -262,7 +263,8 @@ public final class Model {
         Map<Object, Val> heap = new LinkedHashMap<>();
         whole.all()
                 .forEach(part -> fields(part.type())
-                        .forEach(field -> heap.put(PartField.key(part, field), Construction.zero(field.getType()))));
+                        .forEach(field ->
+                                heap.put(SequencePartField.key(part, field), Construction.zero(field.getType()))));
         return heap;
     }
 
@@ -285,21 +287,21 @@ public final class Model {
 
     /** What must hold so that the field has the value that was derived for it; nothing, if it is not derived. */
     List<Definedness> inRange(Val.Process process, Field field) {
-        return derived.containsKey(PartField.key(part(process.view()), field)) ? derivedInRange : List.of();
+        return derived.containsKey(SequencePartField.key(part(process.view()), field)) ? derivedInRange : List.of();
     }
 
     /** Keeps what the constructor computed for final fields, and its obligations against overflows. */
     public void derive(Map<Object, Val> heap, List<Definedness> defined) {
         derivedInRange = defined.stream().filter(Definedness::isInRange).toList();
         heap.forEach((key, value) -> {
-            if (PartField.isKey(key) && !variables.containsKey(key)) {
+            if (SequencePartField.isKey(key) && !variables.containsKey(key)) {
                 derived.put(key, value);
             }
         });
     }
 
     Val read(Val.Process process, Field field, Map<Object, Val> heap) {
-        Object key = PartField.key(part(process.view()), field);
+        Object key = SequencePartField.key(part(process.view()), field);
         if (refused.containsKey(key)) {
             return new Val.Poison(field.getType() == double.class ? 2 : 1);
         }
@@ -337,7 +339,7 @@ public final class Model {
     }
 
     void write(Val.Process process, Field field, Val value, Map<Object, Val> heap) {
-        Object key = PartField.key(part(process.view()), field);
+        Object key = SequencePartField.key(part(process.view()), field);
         if (refused.containsKey(key)) {
             return;
         }
@@ -372,9 +374,9 @@ public final class Model {
         return layouts.hasCollections;
     }
 
-    /** Applies {@link ArrayLengths} at the end of a step. */
+    /** Applies {@link FixedArrayLengths} at the end of a step. */
     public void fixLengths(Call end) {
-        ArrayLengths.Obligations obligations = (path, holds, what) ->
+        FixedArrayLengths.Obligations obligations = (path, holds, what) ->
                 end.machine().target.require(Definedness.Kind.MODELLED, holds, what, path, end.site(), false);
         variables.replaceAll((field, variable) -> {
             if (!(end.heap().get(field) instanceof Val.Data data)) {
@@ -383,10 +385,10 @@ public final class Model {
             end.heap()
                     .put(
                             field,
-                            new Val.Data(ArrayLengths.kept(
+                            new Val.Data(FixedArrayLengths.kept(
                                     obligations, end.path(), variable.name(), variable.layout(), data.datum())));
             return end.machine().target.kind == Target.Kind.INIT
-                    ? new StateVariable(variable.name(), ArrayLengths.fixed(variable.layout(), data.datum()))
+                    ? new StateVariable(variable.name(), FixedArrayLengths.fixed(variable.layout(), data.datum()))
                     : variable;
         });
     }
@@ -395,7 +397,7 @@ public final class Model {
         try {
             return Fitting.fits(variables.get(key).layout(), value);
         } catch (Unreadable problem) {
-            throw Unreadable.ofField(PartField.of(key), problem);
+            throw Unreadable.ofField(SequencePartField.of(key), problem);
         }
     }
 
@@ -403,7 +405,7 @@ public final class Model {
     public List<Datum> values(Map<Object, Val> heap) {
         List<Datum> values = new ArrayList<>();
         for (Object key : variables.keySet()) {
-            Field field = PartField.of(key);
+            Field field = SequencePartField.of(key);
             Val value = heap.get(key);
             if (value instanceof Val.Poison) {
                 return null;

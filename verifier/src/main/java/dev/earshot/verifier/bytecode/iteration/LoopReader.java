@@ -2,13 +2,13 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.flow.FlowNode;
-import dev.earshot.verifier.bytecode.folds.Validity;
+import dev.earshot.verifier.bytecode.folds.LinearArithmeticProver;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.values.ElementRange;
 import dev.earshot.verifier.bytecode.values.Numbers;
-import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Apply;
@@ -86,22 +86,22 @@ final class LoopReader {
     }
 
     private void throughIterator(Val.Opaque iterator) {
-        Val source = Cursors.take(context, iterator);
-        fold(Sources.runs(context, source), (start, element, path) -> {
+        Val source = IteratorMeanings.take(context, iterator);
+        fold(IterationSources.runs(context, source), (start, element, path) -> {
             Call before = context.in(start).on(path);
             Loop.Outcome outcome =
-                    loop.iterate(Cursors.at(before, iterator, source, element), path, it -> Literal.TRUE);
+                    loop.iterate(IteratorMeanings.at(before, iterator, source, element), path, it -> Literal.TRUE);
             outcome.exits().values().forEach(way -> way.state().remove(iterator));
             outcome.next().ifPresent(next -> {
                 if (next.state().containsKey(iterator)
                         || !iterator.equals(next.state().get(loop.iterator().orElseThrow()))) {
                     throw new Unreadable("a loop does not call next() once in each iteration; use for (M m : in)");
                 }
-                Sources.requireUnaffected(before, source, next.state());
+                IterationSources.requireUnaffected(before, source, next.state());
             });
             return outcome;
         });
-        leave(Cursors.at(here(), iterator, source, Val.Data.NULL));
+        leave(IteratorMeanings.at(here(), iterator, source, Val.Data.NULL));
         exits.values().forEach(way -> way.state().remove(iterator));
     }
 
@@ -137,12 +137,12 @@ final class LoopReader {
         int stride = Terms.add(remaining, index).free().contains(index) ? -1 : 1;
         Term end = Terms.add(index, Terms.mul(stride, remaining));
         Term one = Terms.integer(1);
-        Optional<List<Run>> range = end.free().contains(index)
+        Optional<List<ElementRange>> range = end.free().contains(index)
                 ? Optional.empty()
                 : stride > 0
-                        ? Intervals.of(start, end)
-                        : Intervals.of(Terms.add(end, one), Terms.add(start, one))
-                                .map(Sequences::reversed);
+                        ? IntervalRanges.of(start, end)
+                        : IntervalRanges.of(Terms.add(end, one), Terms.add(start, one))
+                                .map(ElementRangeOperations::reversed);
         if (range.isEmpty()) {
             return false;
         }
@@ -165,7 +165,7 @@ final class LoopReader {
     }
 
     private static void requireEqual(@Nullable Term actual, Term expected) {
-        if (actual == null || !Validity.follows(Literal.TRUE, Terms.eq(actual, expected))) {
+        if (actual == null || !LinearArithmeticProver.follows(Literal.TRUE, Terms.eq(actual, expected))) {
             throw new Unreadable(
                     "a loop changes its bound, or its counter by more than 1; use for (int i = 0; i < n(); i++) with a condition inside");
         }
@@ -191,16 +191,16 @@ final class LoopReader {
         }
     }
 
-    private void fold(List<Run> runs, Fold.Body body) {
-        for (Run run : runs) {
+    private void fold(List<ElementRange> runs, LoopFold.Body body) {
+        for (ElementRange run : runs) {
             if (!reached.equals(Literal.FALSE) && !run.domain().member().equals(Literal.FALSE)) {
                 onIteration.run();
-                follow(run.isSingle() ? once(run, body) : Fold.over(here(), run, body));
+                follow(run.isSingle() ? once(run, body) : LoopFold.over(here(), run, body));
             }
         }
     }
 
-    private Loop.Outcome once(Run run, Fold.Body body) {
+    private Loop.Outcome once(ElementRange run, LoopFold.Body body) {
         Term isThere = run.domain().member();
         Loop.Outcome outcome = body.iterate(state, run.element(), here().path().when(isThere));
         Map<FlowNode, Loop.Way> left = new LinkedHashMap<>(outcome.exits());

@@ -10,7 +10,7 @@ import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.iteration.Operators;
+import dev.earshot.verifier.bytecode.iteration.MailboxOperatorFactory;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -197,7 +197,8 @@ final class MailboxMeanings {
                     Terms.exists(q, Terms.and(from(call, q), condition)),
                     "some message satisfies the condition where any(…) is called");
         }
-        return message(call, Operators.ofMailbox(call, Kind.ANY, from(call, q), condition, Terms.integer(1), q));
+        return message(
+                call, MailboxOperatorFactory.ofMailbox(call, Kind.ANY, from(call, q), condition, Terms.integer(1), q));
     }
 
     private static Val largest(Call call, Class<?> functional) {
@@ -208,7 +209,8 @@ final class MailboxMeanings {
             return key;
         }
         Term number = call.term(key, Sort.INT);
-        return message(call, Operators.ofMailbox(call, Kind.ARG_MAX, from(call, q), number, Terms.integer(1), q));
+        return message(
+                call, MailboxOperatorFactory.ofMailbox(call, Kind.ARG_MAX, from(call, q), number, Terms.integer(1), q));
     }
 
     /** Of the messages with the largest key, one with the largest second key. */
@@ -223,7 +225,7 @@ final class MailboxMeanings {
         Datum.Atom first = new Datum.Atom(call.term(key, Sort.INT), int.class);
         Term largest = Numbers.term(ranked(call, Kind.MAX, first, Terms.integer(1), q));
         Term among = Terms.and(from(call, q), Terms.eq(first.term(), largest));
-        Term best = Operators.ofMailbox(
+        Term best = MailboxOperatorFactory.ofMailbox(
                 call, Kind.ARG_MAX, among, ordered(call, second).term(), Terms.integer(1), q);
         return message(call, best);
     }
@@ -260,7 +262,7 @@ final class MailboxMeanings {
 
     /** An operator that gives one of the keys. */
     private static Val ranked(Call call, Kind kind, Datum.Atom key, Term rank, Var q) {
-        Term result = Operators.ofMailbox(call, kind, from(call, q), key.term(), rank, q);
+        Term result = MailboxOperatorFactory.ofMailbox(call, kind, from(call, q), key.term(), rank, q);
         call.model().ranges().tell((Function) ((Apply) result).symbol(), key.type());
         return Val.of(result, key.type());
     }

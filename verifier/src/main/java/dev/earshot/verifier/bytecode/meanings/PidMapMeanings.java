@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.values.Conditionals;
-import dev.earshot.verifier.bytecode.values.Datums;
+import dev.earshot.verifier.bytecode.values.DatumParts;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
@@ -66,7 +66,7 @@ final class PidMapMeanings {
     /** What is put into a map: not null, and without variables of its own, which that of the map could be taken for. */
     private static Datum content(Call call, Val value) {
         Datum datum = call.datum(call.machine().dereference(value, "PidMap." + call.name(), call));
-        if (Datums.all(datum)
+        if (DatumParts.all(datum)
                 .anyMatch(
                         it -> it instanceof Datum.Keyed || it instanceof Datum.Table || it instanceof Datum.Members)) {
             throw call.refusal(

@@ -5,7 +5,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
-import dev.earshot.verifier.bytecode.values.Keys;
+import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
@@ -36,7 +36,7 @@ final class PidMeanings {
             Var element = Var.fresh("e", Sort.PID);
             List<Term> any = new ArrayList<>();
             for (int i = 0; i < length.value(); i++) {
-                Val pid = new Val.Data(Keys.at(array, Terms.integer(i)));
+                Val pid = new Val.Data(SymbolicCollections.at(array, Terms.integer(i)));
                 any.add(Terms.eq(element, call.term(call.machine().dereference(pid, "PidSet.of", call), Sort.PID)));
             }
             return set(element, Terms.or(any));

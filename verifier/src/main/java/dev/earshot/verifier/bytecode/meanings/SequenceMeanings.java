@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode.meanings;
 
-import dev.earshot.specs.Joint;
-import dev.earshot.specs.parts.Part;
+import dev.earshot.specs.SequenceDriver;
 import dev.earshot.specs.parts.PartState;
-import dev.earshot.specs.parts.Side;
+import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
@@ -26,17 +26,18 @@ final class SequenceMeanings {
     private SequenceMeanings() {}
 
     static void tell(Meaning.Table table) {
-        table.add(Joint.class, "join(RoundProcess, RoundProcess, int, RoundProcess)", Joining::join);
-        for (Side side : Side.values()) {
-            table.add(Joint.class, side.word() + "(RoundProcess)", call -> part(call, side));
+        table.add(
+                SequenceDriver.class, "join(RoundProcess, RoundProcess, int, RoundProcess)", SequenceJoinMeaning::join);
+        for (SequenceSide side : SequenceSide.values()) {
+            table.add(SequenceDriver.class, side.word() + "(RoundProcess)", call -> part(call, side));
             table.add(
                     PartState.class,
                     side.word() + "(Global)",
                     call -> new Val.Global(
                             inner(call, call.as(Val.Global.class, 0).view(), side)));
         }
-        table.add(Joint.class, "handedOver(RoundProcess)", call -> {
-            View second = part(call, Side.SECOND).view();
+        table.add(SequenceDriver.class, "handedOver(RoundProcess)", call -> {
+            View second = part(call, SequenceSide.SECOND).view();
             if (second.phase() == null) {
                 throw new Unreadable(
                         "handedOver() where there is no round yet; use it in output() or a claim", "handedOver");
@@ -44,13 +45,13 @@ final class SequenceMeanings {
             return Val.bool(Literal.of(second.round() >= second.part().start()));
         });
         table.add(
-                Joint.class,
+                SequenceDriver.class,
                 "output(RoundProcess)",
                 call -> run(call, "()Ljava/util/Optional;", List.of(process(call))));
         table.add(
-                Joint.class,
+                SequenceDriver.class,
                 "init(RoundProcess, Object)",
-                call -> run(call, "(Ljava/lang/Object;)V", List.of(part(call, Side.FIRST), call.argument(1))));
+                call -> run(call, "(Ljava/lang/Object;)V", List.of(part(call, SequenceSide.FIRST), call.argument(1))));
         table.add(PartState.class, "started(Global)", SequenceMeanings::started);
     }
 
@@ -62,8 +63,8 @@ final class SequenceMeanings {
                 call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim");
     }
 
-    private static View inner(Call call, View view, Side side) {
-        Part whole = call.model().part(view);
+    private static View inner(Call call, View view, SequenceSide side) {
+        SequencePart whole = call.model().part(view);
         if (!whole.isSequence()) {
             throw call.refusal(call.name() + "() of " + whole.type().getSimpleName()
                     + ", which has no parts; use it on a Sequence");
@@ -71,7 +72,7 @@ final class SequenceMeanings {
         return view.of(whole.part(side));
     }
 
-    private static Val.Process part(Call call, Side side) {
+    private static Val.Process part(Call call, SequenceSide side) {
         Val.Process whole = process(call);
         return new Val.Process(whole.pid(), inner(call, whole.view(), side));
     }
@@ -92,7 +93,7 @@ final class SequenceMeanings {
     }
 
     private static Val started(Call call) {
-        View view = inner(call, call.as(Val.Global.class, 0).view(), Side.SECOND);
+        View view = inner(call, call.as(Val.Global.class, 0).view(), SequenceSide.SECOND);
         Model.Started start = call.model().started().get(view.part());
         if (start == null
                 || view.moment() != Tense.NOW

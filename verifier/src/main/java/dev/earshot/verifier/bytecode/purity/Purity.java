@@ -8,9 +8,9 @@ import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.library.Library;
-import dev.earshot.verifier.bytecode.library.Row;
-import dev.earshot.verifier.bytecode.library.Trait;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
+import dev.earshot.verifier.bytecode.library.LibraryMethodRow;
+import dev.earshot.verifier.bytecode.library.LibraryMethodTrait;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -50,7 +50,7 @@ public final class Purity {
     private final Receivers receivers;
     private final Set<Object> seen = new HashSet<>();
     private final Deque<ClassFiles.Code> open = new ArrayDeque<>();
-    private final KnownClasses known;
+    private final ReachableObjectClasses known;
     /** The refusals of the calls that are harmless only if the class of every object is known. */
     private final List<Runnable> dispatched = new ArrayList<>();
 
@@ -79,7 +79,7 @@ public final class Purity {
 
         this.what = what;
         this.receivers = new Receivers(process, root);
-        this.known = new KnownClasses(receivers, process, root);
+        this.known = new ReachableObjectClasses(receivers, process, root);
         meets(process);
         meets(root);
     }
@@ -173,11 +173,11 @@ public final class Purity {
         boolean isRoot = Modifier.isStatic(modifiers)
                 || Enum.class.isAssignableFrom(owner)
                 || Receivers.isProcessOrRound(field.getDeclaringClass());
-        if (!writes && !isKnown && (isRoot || !Library.isContainer(field.getType()))) {
+        if (!writes && !isKnown && (isRoot || !LibraryMethodLookup.isContainer(field.getType()))) {
             requireData(Type.getType(instruction.desc), code, "the object in field " + field.getName());
         }
         if (!writes && isRoot && !ClassFiles.isOfJdk(field.getDeclaringClass())) {
-            known.add(field.getGenericType(), isState.test(field) || KnownClasses.holdsData(field));
+            known.add(field.getGenericType(), isState.test(field) || ReachableObjectClasses.holdsData(field));
         }
     }
 
@@ -185,7 +185,7 @@ public final class Purity {
     private void cast(Type type, ClassFiles.Code code) {
         requireUnchanging(type, "a cast");
         Class<?> of = type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : null;
-        if (of == null || (of.isInterface() && !Library.isContainer(of))) {
+        if (of == null || (of.isInterface() && !LibraryMethodLookup.isContainer(of))) {
             requireData(type, code, "an object");
         } else {
             receivers.classes(of).forEach(this::meets);
@@ -216,7 +216,7 @@ public final class Purity {
 
     /** Whether what is of the type runs no code of others, and stays as it is, since no array is written. */
     private static boolean isClosed(Type type) {
-        return Library.isValue(type) || type.getDescriptor().matches("\\[.|Ldev/earshot/specs/Pid(Set)?;");
+        return LibraryMethodLookup.isValue(type) || type.getDescriptor().matches("\\[.|Ldev/earshot/specs/Pid(Set)?;");
     }
 
     private void look(ClassFiles.Code code, InvokeDynamicInsnNode call) {
@@ -305,14 +305,16 @@ public final class Purity {
             // a function of the model is a lambda that is inspected where it is made
             return;
         }
-        Row row = Library.row(owner, name, descriptor, opcode == Opcodes.INVOKESTATIC)
-                .filter(it -> Library.covers(owner) && !it.is(Trait.CHANGES) && !it.is(Trait.OPEN))
+        LibraryMethodRow row = LibraryMethodLookup.row(owner, name, descriptor, opcode == Opcodes.INVOKESTATIC)
+                .filter(it -> LibraryMethodLookup.covers(owner)
+                        && !it.is(LibraryMethodTrait.CHANGES)
+                        && !it.is(LibraryMethodTrait.OPEN))
                 .orElseThrow(() -> unknown);
-        compares |= row.is(Trait.COMPARES);
+        compares |= row.is(LibraryMethodTrait.COMPARES);
         boolean isVirtual = (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)
                 && !Modifier.isFinal(owner.getModifiers()
                         | files.method(owner, name, descriptor).getModifiers());
-        if (row.is(Trait.COMPARES)
+        if (row.is(LibraryMethodTrait.COMPARES)
                 || isVirtual
                 || descriptor.matches(".*java/util/(Collection|Set|Map|List);.*\\).*")) {
             Site at = site;

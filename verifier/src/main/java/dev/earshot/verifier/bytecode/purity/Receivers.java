@@ -3,7 +3,7 @@ package dev.earshot.verifier.bytecode.purity;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;
@@ -100,7 +100,7 @@ final class Receivers {
         return Stream.of(
                         files.selected(type, "equals", "(Ljava/lang/Object;)Z"),
                         files.selected(type, "hashCode", "()I"))
-                .filter(method -> !Library.covers(method.getDeclaringClass()))
+                .filter(method -> !LibraryMethodLookup.covers(method.getDeclaringClass()))
                 .map(files::code)
                 .toList();
     }

@@ -1,17 +1,17 @@
 package dev.earshot.verifier.bytecode.purity;
 
-import static dev.earshot.verifier.bytecode.purity.ConstantRules.changing;
+import static dev.earshot.verifier.bytecode.purity.ReproducibilityRules.changing;
 
 import dev.earshot.specs.Global;
-import dev.earshot.specs.loading.Specifications;
+import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.library.Library;
-import dev.earshot.verifier.bytecode.library.Row;
-import dev.earshot.verifier.bytecode.library.Trait;
+import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
+import dev.earshot.verifier.bytecode.library.LibraryMethodRow;
+import dev.earshot.verifier.bytecode.library.LibraryMethodTrait;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -64,8 +64,8 @@ public final class Reproducible {
     private final List<Dispatched> dispatched = new ArrayList<>();
     private final Initialisers initialisers = new Initialisers();
     private final StoredLambdas lambdas = new StoredLambdas();
-    private final HashTables tables = new HashTables();
-    private final StaticFields statics = new StaticFields();
+    private final HashOrderTaint tables = new HashOrderTaint();
+    private final StaticFieldCheck statics = new StaticFieldCheck();
     /** What is being looked at; null at first. */
     private ClassFiles.Code current;
 
@@ -81,7 +81,7 @@ public final class Reproducible {
     public void requireOf(Class<?> process) {
         makes(process);
         constructors(process);
-        Specifications.all(process).forEach(this::specification);
+        SpecificationLookup.all(process).forEach(this::specification);
         finish();
     }
 
@@ -197,15 +197,15 @@ public final class Reproducible {
         } else if (instruction instanceof FieldInsnNode field) {
             field(field, code, site);
         } else if (instruction instanceof TypeInsnNode type && opcode == Opcodes.CHECKCAST) {
-            ConstantRules.requireUnchanging(
-                    Type.getObjectType(type.desc), ConstantRules.isOfClone(type) ? null : "a cast");
+            ReproducibilityRules.requireUnchanging(
+                    Type.getObjectType(type.desc), ReproducibilityRules.isOfClone(type) ? null : "a cast");
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.AASTORE
                 || opcode == Opcodes.AALOAD) {
             if (!code.method().name.equals("<clinit>")
-                    && !ConstantRules.isOfEnum(code)
+                    && !ReproducibilityRules.isOfEnum(code)
                     && !(opcode != Opcodes.AALOAD
                             && code.method().name.equals("<init>")
-                            && ConstantRules.isOfProcess(code.owner()))) {
+                            && ReproducibilityRules.isOfProcess(code.owner()))) {
                 throw changing("an array that is " + (opcode == Opcodes.AALOAD ? "read" : "written"), "[");
             }
         } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
@@ -213,7 +213,7 @@ public final class Reproducible {
                 throw changing("== of boxes, texts or other objects that are not of a class of yours,", "==", "!=");
             }
         } else if (instruction instanceof LabelNode label) {
-            ConstantRules.requireUncaught(label, code);
+            ReproducibilityRules.requireUncaught(label, code);
         } else if (instruction instanceof LdcInsnNode literal) {
             literal(literal.cst, code, site);
         }
@@ -238,7 +238,7 @@ public final class Reproducible {
         boolean asksForClass = call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;");
         Class<?> owner = asksForClass ? Object.class : ClassFiles.load(call.owner, code.owner());
         if (!isRead(owner)) {
-            if (ModelCalls.FUNCTIONS.contains(owner)) {
+            if (ApiCallRules.FUNCTIONS.contains(owner)) {
                 throw changing("a call of a claim or condition", call.name);
             }
             requireLiteral(owner, call.name);
@@ -246,11 +246,11 @@ public final class Reproducible {
                 return;
             }
             if (ClassFiles.isOfJdk(owner)) {
-                Row row = requireSame(
+                LibraryMethodRow row = requireSame(
                         owner,
                         call.name,
-                        Library.row(owner, call.name, call.desc, call.getOpcode() == Opcodes.INVOKESTATIC));
-                if (Library.isCollection(owner) && owner.isAssignableFrom(code.owner())) {
+                        LibraryMethodLookup.row(owner, call.name, call.desc, call.getOpcode() == Opcodes.INVOKESTATIC));
+                if (LibraryMethodLookup.isCollection(owner) && owner.isAssignableFrom(code.owner())) {
                     throw changing("a subclass of " + owner.getSimpleName());
                 }
                 tables.called(row, owner, call, site);
@@ -283,21 +283,21 @@ public final class Reproducible {
         }
     }
 
-    private static Row requireSame(Class<?> owner, String name, Optional<Row> row) {
-        return row.filter(it -> !it.is(Trait.VARIES))
+    private static LibraryMethodRow requireSame(Class<?> owner, String name, Optional<LibraryMethodRow> row) {
+        return row.filter(it -> !it.is(LibraryMethodTrait.VARIES))
                 .orElseThrow(() -> changing(owner.getSimpleName() + "." + name, name));
     }
 
     private void ofModel(Class<?> owner, MethodInsnNode call, ClassFiles.Code code, Site site) {
         if (call.name.equals("<init>")) {
-            if (!ModelCalls.isConstructible(owner)) {
+            if (!ApiCallRules.isConstructible(owner)) {
                 throw changing("a new " + owner.getSimpleName(), owner.getSimpleName());
             }
             return;
         }
         Method method = files.method(owner, call.name, call.desc);
         runs(method, site);
-        ModelCalls.calledFunctions(method).forEach(function -> lambdas.called(function, call, code));
+        ApiCallRules.calledFunctions(method).forEach(function -> lambdas.called(function, call, code));
     }
 
     /** Names are asked for only where all classes are literals, which the virtual machine does not make. */
@@ -316,8 +316,11 @@ public final class Reproducible {
             throw changing("the native method " + method.getName(), method.getName());
         } else if (isRead(owner) && !Modifier.isAbstract(method.getModifiers())) {
             add(files.code(method), site);
-        } else if (!isRead(owner) && !(ClassFiles.isOfModel(owner) && ModelCalls.isSame(method))) {
-            requireSame(owner, method.getName(), Library.row(method).filter(row -> Library.covers(owner)));
+        } else if (!isRead(owner) && !(ClassFiles.isOfModel(owner) && ApiCallRules.isSame(method))) {
+            requireSame(
+                    owner,
+                    method.getName(),
+                    LibraryMethodLookup.row(method).filter(row -> LibraryMethodLookup.covers(owner)));
         }
     }
 
@@ -368,7 +371,7 @@ public final class Reproducible {
 
     private void lambda(InvokeDynamicInsnNode instruction, ClassFiles.Code code, Site site) {
         for (Type kept : Type.getArgumentTypes(instruction.desc)) {
-            ConstantRules.requireUnchanging(kept, "a lambda");
+            ReproducibilityRules.requireUnchanging(kept, "a lambda");
         }
         References.defaults(instruction, code).forEach(method -> runs(method, site));
         called(References.callOf((Handle) instruction.bsmArgs[1]), code, site);
@@ -385,7 +388,7 @@ public final class Reproducible {
                     String descriptor =
                             "()" + Type.getReturnType(instruction.desc).getDescriptor();
                     runs(files.selected(of, instruction.name, descriptor), site);
-                } else if (!Library.isValue(type)) {
+                } else if (!LibraryMethodLookup.isValue(type)) {
                     throw changing(instruction.name + " of a record with a component of type " + type.getClassName());
                 }
             }
@@ -403,7 +406,7 @@ public final class Reproducible {
             }
             return;
         }
-        if (!ConstantRules.isSame(instruction, field, code)) {
+        if (!ReproducibilityRules.isSame(instruction, field, code)) {
             throw changing(
                     "field " + field.getName() + " of " + declaring.getSimpleName() + ", which is shared or changes,",
                     field.getName());

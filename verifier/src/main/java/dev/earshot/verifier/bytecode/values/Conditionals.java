@@ -52,11 +52,11 @@ public final class Conditionals {
             return joined == null ? clash(a, b) : new Val.Data(joined);
         }
         if (a instanceof Val.Sequence left && b instanceof Val.Sequence right) {
-            return new Val.Sequence(Run.join(condition, left.runs(), right.runs()), left.sharers())
+            return new Val.Sequence(ElementRange.join(condition, left.runs(), right.runs()), left.sharers())
                     .sharedWith(right.sharers());
         }
         if (a.isReference() || b.isReference() || a instanceof Val.Sequence || b instanceof Val.Sequence) {
-            Val nothing = new Val.Data(Keys.NOTHING);
+            Val nothing = new Val.Data(SymbolicCollections.NOTHING);
             return a.equals(nothing) ? b : b.equals(nothing) ? a : new Val.Either(condition, a, b);
         }
         if (a instanceof Val.Mailbox left && b instanceof Val.Mailbox right) {
@@ -138,7 +138,7 @@ public final class Conditionals {
             return content == null ? null : new Datum.Maybe(present, content, true);
         }
         if (a instanceof Datum.Keyed left && b instanceof Datum.Keyed right) {
-            return Keys.join(condition, left, right);
+            return SymbolicCollections.join(condition, left, right);
         }
         if (a instanceof Datum.Table left && b instanceof Datum.Table right) {
             Datum content = join(condition, left.content(), right.at(left.key()));

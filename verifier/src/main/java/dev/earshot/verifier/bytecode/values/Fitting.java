@@ -41,7 +41,7 @@ public final class Fitting {
         if (layout instanceof Layout.Keyed keyed) {
             if (value instanceof Datum.Keyed given
                     && (given.origin().mayCompare() || given.origin().isSorted())) {
-                Keys.requireSortable(keyed.key().read(List.of(), Tense.NOW), "new");
+                SymbolicCollections.requireSortable(keyed.key().read(List.of(), Tense.NOW), "new");
             }
             return value instanceof Datum.Keyed given
                     && given.origin().family() == keyed.origin().family()

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.folds.FoldDomain;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -123,7 +123,7 @@ public final class Path {
                 }
                 inside = implied(conditions, inside) == Literal.TRUE
                         ? Literal.TRUE
-                        : Domain.unordered(keys, Terms.and(conditions)).forAll(inside);
+                        : FoldDomain.unordered(keys, Terms.and(conditions)).forAll(inside);
                 conditions.clear();
             } else if (path.element != null) {
                 inside = Terms.forAll(path.element, implied(conditions, inside));

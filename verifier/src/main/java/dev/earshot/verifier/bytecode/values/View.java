@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.specs.parts.Part;
+import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.Tense;
 
@@ -14,13 +14,13 @@ import dev.earshot.verifier.transition.Tense;
  * @param part the part of a sequence that it sees; null for the whole, to which the phase and the round always belong
  * @param started the second part whose initial state it sees in place of the present one, or null
  */
-public record View(Tense moment, Term phase, int round, boolean hearing, Part part, Part started) {
+public record View(Tense moment, Term phase, int round, boolean hearing, SequencePart part, SequencePart started) {
     public View(Tense moment, Term phase, int round, boolean hearing) {
         this(moment, phase, round, hearing, null, null);
     }
 
     /** The same state, of another part. */
-    public View of(Part other) {
+    public View of(SequencePart other) {
         return new View(moment, phase, round, hearing, other.path().isEmpty() ? null : other, started);
     }
 }

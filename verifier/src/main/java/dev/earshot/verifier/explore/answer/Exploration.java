@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.answer;
 
-import dev.earshot.specs.api.Attachment;
+import dev.earshot.specs.api.RecordAttachment;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -39,7 +39,7 @@ public sealed interface Exploration {
         /** Copies the lists. */
         public Summary {
             claims = List.copyOf(claims);
-            notes = Attachment.copyOf(notes);
+            notes = RecordAttachment.copyOf(notes);
         }
     }
 

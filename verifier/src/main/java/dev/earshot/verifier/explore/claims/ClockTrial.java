@@ -10,7 +10,7 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
-import dev.earshot.verifier.independence.Clocks;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
     private long allSuccessors;
 
     /** @param plan one that keeps the number of the round */
-    public ClockTrial(SearchSpace<P> plan, Clocks fields, LocalStep<P> step) {
+    public ClockTrial(SearchSpace<P> plan, TimestampAbstraction fields, LocalStep<P> step) {
         this.plan = plan;
         this.clocks = new PhaseClocks<>(plan, fields);
         this.expander = new Expander<>(plan, step, null);

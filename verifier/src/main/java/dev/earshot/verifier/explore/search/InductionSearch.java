@@ -27,7 +27,7 @@ import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
-import dev.earshot.verifier.independence.Clocks;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,7 +101,7 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
      * @param plan one that tells all processes by their names and keeps all of the initial state, if anything
      * @param clocks the fields that hold numbers of phases, where nothing but their order matters, or null
      */
-    InductionSearch(SearchSpace<P> plan, Clocks clocks) {
+    InductionSearch(SearchSpace<P> plan, TimestampAbstraction clocks) {
         this.plan = plan;
         this.clocks = clocks == null ? null : clocks.indices();
         this.setup = plan.setup();

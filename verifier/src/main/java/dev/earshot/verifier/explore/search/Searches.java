@@ -24,8 +24,8 @@ import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.ClaimedClasses;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
-import dev.earshot.verifier.independence.Clocks;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     private boolean classes;
     private int bits = Packing.LEAST_BITS;
     private Deadline deadline;
-    private Clocks clocks;
+    private TimestampAbstraction clocks;
     private int failedClocks;
     /** What states kept when the clocks last passed their trial; a search that starts again need not repeat it. */
     private Kept triedWith;
@@ -271,7 +271,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
                 && refiner.allowsClocks(plan.kept());
     }
 
-    private Clocks clockFields() {
+    private TimestampAbstraction clockFields() {
         return refiner.phases().clocks();
     }
 
@@ -280,7 +280,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         if (!canHaveClocks(plan)) {
             return plan;
         }
-        Clocks fields = clockFields();
+        TimestampAbstraction fields = clockFields();
         if (!plan.kept().equals(triedWith) && !passesTrial(plan.plain(), fields)) {
             failedClocks++;
             return plan;
@@ -290,7 +290,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         return plan.withClocks(fields);
     }
 
-    private boolean passesTrial(SearchSpace<P> plain, Clocks fields) {
+    private boolean passesTrial(SearchSpace<P> plain, TimestampAbstraction fields) {
         List<int[]> initialStates = new ArrayList<>();
         InitialStates.each(plain, LocalStep.of(plain), state -> initialStates.add(state.clone()));
         return new ClockTrial<>(plain, fields, LocalStep.of(plain)).succeeds(initialStates);

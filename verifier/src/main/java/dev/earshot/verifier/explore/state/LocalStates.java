@@ -2,9 +2,9 @@ package dev.earshot.verifier.explore.state;
 
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
-import dev.earshot.specs.values.Aliases;
-import dev.earshot.specs.values.Container;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CollectionTraits;
+import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.values.StateAliases;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ public final class LocalStates {
     /** The number of the state with these field values. */
     public synchronized int id(Object[] state) {
         Object key = Content.keys(state);
-        List<Integer> aliases = Aliases.pattern(state);
+        List<Integer> aliases = StateAliases.pattern(state);
         if (!aliases.isEmpty()) {
             // a change shows in all places that hold the object, and not so in an equal state without aliases
             key = Map.entry(key, aliases);
@@ -51,9 +51,10 @@ public final class LocalStates {
     public static long elements(Object... values) {
         long count = 0;
         for (Object value : values) {
-            if (Parts.isComposite(value)) {
-                Object[] parts = Parts.of(value);
-                count += elements(parts) + (Container.isOne(value) || Parts.canChange(value) ? parts.length + 2 : 0);
+            if (CompositeValues.isComposite(value)) {
+                Object[] parts = CompositeValues.of(value);
+                count += elements(parts)
+                        + (CollectionTraits.isOne(value) || CompositeValues.canChange(value) ? parts.length + 2 : 0);
             }
         }
         return count;

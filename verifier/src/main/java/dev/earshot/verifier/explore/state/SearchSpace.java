@@ -6,8 +6,8 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
-import dev.earshot.verifier.independence.Clocks;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
@@ -52,7 +52,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
         boolean permutesValues,
         int bits,
         Deadline deadline,
-        Clocks clocks,
+        TimestampAbstraction clocks,
         InitialClasses classes) {
     /** Among more processes there are too many names to try them all, so that processes must be seen to be alike. */
     private static final int MOST_NAMES_TRIED = 5;
@@ -144,7 +144,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     }
 
     /** The same with these fields as clocks. */
-    public SearchSpace<P> withClocks(Clocks fields) {
+    public SearchSpace<P> withClocks(TimestampAbstraction fields) {
         RoundNumbers unbounded = new RoundNumbers(rounds.order(), 0, -1);
         return changed(layout, unbounded, symmetric, order, permutesValues, fields, classes);
     }
@@ -170,7 +170,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
             boolean symmetric,
             SenderOrder order,
             boolean permutesValues,
-            Clocks clocks,
+            TimestampAbstraction clocks,
             InitialClasses classes) {
         return new SearchSpace<>(
                 setup,

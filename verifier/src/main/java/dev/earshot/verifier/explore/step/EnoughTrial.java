@@ -202,7 +202,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
 
     private void ask(ProcessHost<P> host) {
         if (triesPicks) {
-            ContentOrders.each(received, order -> ask(host, order));
+            MailboxContentOrders.each(received, order -> ask(host, order));
         } else {
             ask(host, received);
         }

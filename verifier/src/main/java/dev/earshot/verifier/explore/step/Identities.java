@@ -3,7 +3,7 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.explore.state.Refinement;
 
 /** Process identities in states and messages, which would have to be renamed with the processes. */
@@ -19,8 +19,8 @@ final class Identities {
         if (value instanceof Pid || value instanceof PidSet || value instanceof PidMap) {
             throw new Refinement(Refinement.What.NO_SYMMETRY, "states or messages name processes");
         }
-        if (Parts.isComposite(value)) {
-            for (Object part : Parts.of(value)) {
+        if (CompositeValues.isComposite(value)) {
+            for (Object part : CompositeValues.of(value)) {
                 refuse(part);
             }
         }

@@ -88,7 +88,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private final VectorTable triedPicks;
 
     private final int[] sorted;
-    private final Uncopied uncopied;
+    private final UndeclaredMutableCheck uncopied;
 
     /** @param values how values are permuted, to try whether they are alike, or null */
     private LocalStep(SearchSpace<P> plan, ValuePermutations<P> values) {
@@ -115,7 +115,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         this.forgetsOrder = plan.forgetsOrder();
         this.triedPicks = plan.triesPicks() ? new VectorTable(n + 4) : null;
         this.sorted = new int[n];
-        this.uncopied = new Uncopied(protocol);
+        this.uncopied = new UndeclaredMutableCheck(protocol);
         messages.add(null);
         messageKeys.add(null);
     }
@@ -322,7 +322,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The outcome that an update has in every order of senders; see {@link ContentOrders}.
+     * The outcome that an update has in every order of senders; see {@link MailboxContentOrders}.
      *
      * @throws Refinement if it has several
      */
@@ -332,7 +332,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         int outcome = remembered(round, coordinator, p, local, sorted, 0);
         if (triedPicks.add(key(round, coordinator, p, local, sorted, 0)) >= 0) {
             deadline.check();
-            ContentOrders.each(sorted, order -> {
+            MailboxContentOrders.each(sorted, order -> {
                 if (remembered(round, coordinator, p, local, order, 0) != outcome) {
                     throw new Refinement(
                             Refinement.What.SENDERS,

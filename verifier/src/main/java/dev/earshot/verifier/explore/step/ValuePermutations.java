@@ -3,13 +3,13 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.lockstep.Inside;
-import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.RecordClass;
-import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.types.TypeResolver;
+import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.Aliases;
-import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.values.StateAliases;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
@@ -50,8 +50,9 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
         this.locals = plan.locals();
         this.domain = plan.setup().domain();
         domain.forEach(value -> places.putIfAbsent(Content.key(value), places.size()));
-        Scope scope = Scope.of(plan.setup().protocol().type());
-        this.fields = Inside.fields(plan.setup().protocol(), scope).stream().toArray(ValueType[]::new);
+        TypeResolver scope = TypeResolver.of(plan.setup().protocol().type());
+        this.fields = ProtocolStructure.fields(plan.setup().protocol(), scope).stream()
+                .toArray(ValueType[]::new);
         this.permutations = permutations(domain.size());
         this.moved = new int[permutations.length][64];
     }
@@ -94,7 +95,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
             for (int f = 0; f < values.length; f++) {
                 values[f] = permuted(permutation, values[f], fields[f]);
             }
-            if (!Aliases.pattern(values).equals(Aliases.pattern(locals.values(local)))) {
+            if (!StateAliases.pattern(values).equals(StateAliases.pattern(locals.values(local)))) {
                 throw Refinement.valuesApart("a state with aliases");
             }
             known[local] = 1 + locals.id(values);
@@ -109,7 +110,9 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     }
 
     private Object ofUnknownType(int permutation, Object message) {
-        return Parts.isComposite(message) ? permuted(permutation, message, UNKNOWN) : input(permutation, message);
+        return CompositeValues.isComposite(message)
+                ? permuted(permutation, message, UNKNOWN)
+                : input(permutation, message);
     }
 
     /** An input under the permutation; another object as it is. */
@@ -128,30 +131,30 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
             return null;
         }
         if (value instanceof Optional<?> option) {
-            ValueType inner = type.kind() == Kind.OPTIONAL ? type.content() : UNKNOWN;
+            ValueType inner = type.kind() == ValueKind.OPTIONAL ? type.content() : UNKNOWN;
             return option.map(it -> permuted(permutation, it, inner));
         }
         if (value instanceof Record) {
             return permutedRecord(permutation, value);
         }
-        if (type.kind() != Kind.VARIABLE && Parts.isComposite(value) && !(value instanceof PidMap<?>)) {
+        if (type.kind() != ValueKind.VARIABLE && CompositeValues.isComposite(value) && !(value instanceof PidMap<?>)) {
             return permutedParts(permutation, value, type);
         }
-        return type.kind() == Kind.VARIABLE ? input(permutation, value) : value;
+        return type.kind() == ValueKind.VARIABLE ? input(permutation, value) : value;
     }
 
     /** The elements of a message, whose type is not known here, are taken to be values. */
     private Object permutedParts(int permutation, Object value, ValueType declared) {
         if (!images.containsKey(value)) {
-            boolean isObject = Kind.of(value.getClass()) == Kind.OBJECT;
+            boolean isObject = ValueKind.of(value.getClass()) == ValueKind.OBJECT;
             ValueType type = isObject ? records.computeIfAbsent(value.getClass(), ValueType::of) : declared;
-            Object[] parts = Parts.of(value);
+            Object[] parts = CompositeValues.of(value);
             for (int i = 0; i < parts.length; i++) {
-                parts[i] = type.kind() != Kind.OTHER
-                        ? permuted(permutation, parts[i], Parts.type(type, i))
+                parts[i] = type.kind() != ValueKind.OTHER
+                        ? permuted(permutation, parts[i], CompositeValues.type(type, i))
                         : ofUnknownType(permutation, parts[i]);
             }
-            images.put(value, Parts.like(value, parts));
+            images.put(value, CompositeValues.like(value, parts));
         }
         return images.get(value);
     }
@@ -160,7 +163,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     private Object permutedRecord(int permutation, Object value) {
         List<ValueType.Component> components =
                 records.computeIfAbsent(value.getClass(), ValueType::of).components();
-        RecordClass type = RecordClass.of(value.getClass());
+        RecordReflection type = RecordReflection.of(value.getClass());
         Object[] parts = type.parts(value);
         for (int i = 0; i < parts.length; i++) {
             parts[i] = permuted(permutation, parts[i], components.get(i).type());
@@ -168,7 +171,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
         try {
             // a record that its constructor changes would not be the permuted one
             return type.makeExactly(parts, Content::differ);
-        } catch (RecordClass.Rejected | IllegalArgumentException e) {
+        } catch (RecordReflection.Rejected | IllegalArgumentException e) {
             throw Refinement.valuesApart(value.getClass().getSimpleName());
         }
     }

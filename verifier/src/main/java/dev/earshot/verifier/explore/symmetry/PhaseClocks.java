@@ -6,7 +6,7 @@ import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.state.VectorTable;
-import dev.earshot.verifier.independence.Clocks;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     private final StateLayout layout;
     private final int perPhase;
     private final LocalStates locals;
-    private final Clocks clocks;
+    private final TimestampAbstraction clocks;
     private final int canonical;
     private final List<int[]> timestamps = new ArrayList<>();
     private final int[] values;
@@ -45,7 +45,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         }
     }
 
-    public PhaseClocks(SearchSpace<P> plan, Clocks clocks) {
+    public PhaseClocks(SearchSpace<P> plan, TimestampAbstraction clocks) {
         this.n = plan.setup().n();
         this.layout = plan.layout();
         this.perPhase = plan.rounds().perPhase();

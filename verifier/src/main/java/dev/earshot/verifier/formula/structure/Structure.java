@@ -31,7 +31,7 @@ public final class Structure {
     private final Map<Function, java.util.function.Function<List<Value>, Value>> computed;
     private final Map<Sort, List<Value>> domains = new ConcurrentHashMap<>();
     /** Null unless the work on this structure is counted. */
-    private final Meter meter;
+    private final EvaluationMeter meter;
 
     private Structure(Builder builder) {
         this.n = builder.n;
@@ -200,7 +200,7 @@ public final class Structure {
 
         private final Map<Function, Value> otherwise = new LinkedHashMap<>();
         private List<Value> integers = List.of();
-        private Meter meter;
+        private EvaluationMeter meter;
         private final Map<Function, java.util.function.Function<List<Value>, Value>> computed = new HashMap<>();
 
         private Builder(int n) {
@@ -216,7 +216,7 @@ public final class Structure {
          * @hidden
          */
         @Internal
-        public Builder metered(Meter counting) {
+        public Builder metered(EvaluationMeter counting) {
             meter = counting;
             return this;
         }

@@ -17,14 +17,18 @@ import java.util.stream.Collectors;
  * not, drops the lemmas that the step breaks, and repeats. The solver gets no lemma that another one subsumes.
  */
 final class Houdini {
-    private final Grammar grammar;
-    private final Induction induction;
-    private final List<Lemma.At> given;
-    private final List<Lemma.At> left;
-    private final Map<Lemma, Clause.Shape> shapes = new HashMap<>();
+    private final ClauseGrammar grammar;
+    private final InductionChecker induction;
+    private final List<CandidateLemma.AtPoint> given;
+    private final List<CandidateLemma.AtPoint> left;
+    private final Map<CandidateLemma, CandidateClause.Shape> shapes = new HashMap<>();
 
     /** @param given what may be assumed besides */
-    Houdini(Grammar grammar, Induction induction, List<Lemma.At> given, List<Lemma.At> candidates) {
+    Houdini(
+            ClauseGrammar grammar,
+            InductionChecker induction,
+            List<CandidateLemma.AtPoint> given,
+            List<CandidateLemma.AtPoint> candidates) {
         this.grammar = grammar;
         this.induction = induction;
         this.given = given;
@@ -37,13 +41,14 @@ final class Houdini {
     }
 
     /** The candidates that are left, without those that others subsume, in their order. */
-    List<Lemma.At> strongest() {
+    List<CandidateLemma.AtPoint> strongest() {
         return strongest(left);
     }
 
     /** Drops candidates until the rest is inductive, and returns the strongest of that rest. */
-    List<Lemma.At> inductive() {
-        TreeSet<Integer> points = left.stream().map(Lemma.At::point).collect(Collectors.toCollection(TreeSet::new));
+    List<CandidateLemma.AtPoint> inductive() {
+        TreeSet<Integer> points =
+                left.stream().map(CandidateLemma.AtPoint::point).collect(Collectors.toCollection(TreeSet::new));
         for (int known = -1; known != left.size(); ) {
             known = left.size();
             points.forEach(this::weaken);
@@ -54,14 +59,14 @@ final class Houdini {
     private void weaken(int point) {
         for (int known = -1; known != left.size(); ) {
             known = left.size();
-            Term all = Terms.and(strongest(Supporter.at(left, point)).stream()
-                    .map(Lemma.At::term)
+            Term all = Terms.and(strongest(SupportingLemmaFinder.at(left, point)).stream()
+                    .map(CandidateLemma.AtPoint::term)
                     .toList());
-            for (Goal goal : induction.establishing(point, all, Optional.empty())) {
-                List<Lemma.At> assumed = new ArrayList<>(Supporter.at(given, goal.round));
-                assumed.addAll(strongest(Supporter.at(left, goal.point)));
+            for (ProofGraphNode goal : induction.establishing(point, all, Optional.empty())) {
+                List<CandidateLemma.AtPoint> assumed = new ArrayList<>(SupportingLemmaFinder.at(given, goal.round));
+                assumed.addAll(strongest(SupportingLemmaFinder.at(left, goal.point)));
                 induction.anyStep(goal, assumed).ifPresent(step -> {
-                    List<View> end = grammar.views(step, term -> induction.after(goal.round, term));
+                    List<LiteralValuation> end = grammar.views(step, term -> induction.after(goal.round, term));
                     left.removeIf(each ->
                             each.point() == point && each.lemma().clause().excludes(end));
                 });
@@ -69,9 +74,9 @@ final class Houdini {
         }
     }
 
-    private List<Lemma.At> strongest(List<Lemma.At> lemmas) {
-        List<Lemma.At> kept = new ArrayList<>();
-        for (Lemma.At each : lemmas) {
+    private List<CandidateLemma.AtPoint> strongest(List<CandidateLemma.AtPoint> lemmas) {
+        List<CandidateLemma.AtPoint> kept = new ArrayList<>();
+        for (CandidateLemma.AtPoint each : lemmas) {
             if (kept.stream().noneMatch(it -> it.point() == each.point() && subsumes(it, each))) {
                 kept.removeIf(it -> it.point() == each.point() && subsumes(each, it));
                 kept.add(each);
@@ -80,11 +85,11 @@ final class Houdini {
         return kept;
     }
 
-    private boolean subsumes(Lemma.At strong, Lemma.At weak) {
+    private boolean subsumes(CandidateLemma.AtPoint strong, CandidateLemma.AtPoint weak) {
         return shape(strong).subsumes(shape(weak), grammar);
     }
 
-    private Clause.Shape shape(Lemma.At each) {
+    private CandidateClause.Shape shape(CandidateLemma.AtPoint each) {
         return shapes.computeIfAbsent(each.lemma(), it -> it.clause().shape(grammar));
     }
 }

@@ -33,21 +33,26 @@ final class ProofGraph {
     /** How many conjectures the prover tries one by one. */
     private static final int GUESSES = 4;
 
-    private final Induction induction;
-    private final Examples examples;
-    private final Supporter supporter;
+    private final InductionChecker induction;
+    private final ReachableStateSamples examples;
+    private final SupportingLemmaFinder supporter;
     private final Workers.Told progress;
-    private final List<Lemma> properties;
-    private final Map<Lemma.At, List<Goal>> goals = new HashMap<>();
+    private final List<CandidateLemma> properties;
+    private final Map<CandidateLemma.AtPoint, List<ProofGraphNode>> goals = new HashMap<>();
     /** The lemmas of the proofs that are finished. */
-    private final Set<Lemma.At> proved = new LinkedHashSet<>();
+    private final Set<CandidateLemma.AtPoint> proved = new LinkedHashSet<>();
 
-    private final Stock stock;
+    private final InitialLemmas stock;
 
     /** A conjecture is probably true, so it gets the prover's long attempts, until those have failed once. */
     private boolean isPatient = true;
 
-    ProofGraph(Induction induction, Examples examples, Supporter supporter, Stock stock, Workers.Told progress) {
+    ProofGraph(
+            InductionChecker induction,
+            ReachableStateSamples examples,
+            SupportingLemmaFinder supporter,
+            InitialLemmas stock,
+            Workers.Told progress) {
         this.induction = induction;
         this.examples = examples;
         this.supporter = supporter;
@@ -55,7 +60,7 @@ final class ProofGraph {
         this.progress = progress;
         this.properties = induction.system.claims().stream()
                 .filter(ProofGraph::isProperty)
-                .map(it -> new Lemma(it, induction.rounds()))
+                .map(it -> new CandidateLemma(it, induction.rounds()))
                 .toList();
     }
 
@@ -63,7 +68,7 @@ final class ProofGraph {
         return claim.kind() == StatedClaim.Kind.PROPERTY || claim.kind() == StatedClaim.Kind.PROPERTY_SINCE_START;
     }
 
-    List<Lemma.At> proved(Predicate<Integer> atPoint) {
+    List<CandidateLemma.AtPoint> proved(Predicate<Integer> atPoint) {
         return proved.stream().filter(it -> atPoint.test(it.point())).toList();
     }
 
@@ -73,34 +78,35 @@ final class ProofGraph {
                         properties.stream()
                                 .flatMap(it -> it.property.orElseThrow().at(round).stream())
                                 .map(StatedClaim.At::formula),
-                        Supporter.at(stock.basicsSoFar(), round).stream().map(Lemma.At::term))
+                        SupportingLemmaFinder.at(stock.basicsSoFar(), round).stream()
+                                .map(CandidateLemma.AtPoint::term))
                 .toList();
     }
 
-    private List<Lemma.At> basics(int round) {
-        return Supporter.at(stock.basics(), round).stream()
+    private List<CandidateLemma.AtPoint> basics(int round) {
+        return SupportingLemmaFinder.at(stock.basics(), round).stream()
                 .filter(this::isPlausible)
                 .toList();
     }
 
-    private boolean isPlausible(Lemma.At each) {
+    private boolean isPlausible(CandidateLemma.AtPoint each) {
         return proved.contains(each) || each.lemma().isPlausible(each.point(), examples);
     }
 
     /** Whether the goal was proved for every n, with all lemmas that it rests on. */
-    boolean close(Goal root, ProofObligation obligation) {
+    boolean close(ProofGraphNode root, ProofObligation obligation) {
         while (true) {
-            Set<Lemma.At> used = new LinkedHashSet<>();
-            List<Goal> all = new ArrayList<>();
+            Set<CandidateLemma.AtPoint> used = new LinkedHashSet<>();
+            List<ProofGraphNode> all = new ArrayList<>();
             collect(root, used, all);
-            Optional<Goal> next = all.stream()
-                    .filter(it -> it.status != Goal.Status.PROVED)
+            Optional<ProofGraphNode> next = all.stream()
+                    .filter(it -> it.status != ProofGraphNode.Status.PROVED)
                     .min(Comparator.comparing(it -> it.status));
             if (next.isEmpty()) {
                 proved.addAll(used);
                 return true;
             }
-            Goal goal = next.get();
+            ProofGraphNode goal = next.get();
             progress.at(
                     (int) all.stream().filter(it -> it.status != goal.status).count(),
                     all.size(),
@@ -108,13 +114,13 @@ final class ProofGraph {
             boolean isOverflow = goal.equals(root) && obligation.kind() == Obligation.Kind.IN_RANGE;
             if (isOverflow
                     ? proveFrom(goal, known(goal, used))
-                    : goal.status == Goal.Status.OPEN ? support(goal, used) : prove(goal, used)) {
+                    : goal.status == ProofGraphNode.Status.OPEN ? support(goal, used) : prove(goal, used)) {
                 continue;
             }
             if (goal.keeps.isEmpty()) {
                 return false;
             }
-            Lemma failed = goal.keeps.get().lemma();
+            CandidateLemma failed = goal.keeps.get().lemma();
             failed.reject(goal.keeps.get().point());
             if (!induction.points.isGap(goal.keeps.get().point())
                     && stock.basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
@@ -131,13 +137,13 @@ final class ProofGraph {
         }
     }
 
-    private void collect(Goal goal, Set<Lemma.At> used, List<Goal> all) {
+    private void collect(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used, List<ProofGraphNode> all) {
         if (!goal.support.stream().allMatch(this::isPlausible)) {
             goal.setbacks++;
             goal.reopen();
         }
         all.add(goal);
-        for (Lemma.At lemma : goal.support) {
+        for (CandidateLemma.AtPoint lemma : goal.support) {
             if (!proved.contains(lemma) && used.add(lemma)) {
                 goals.computeIfAbsent(lemma, induction::goalsOf).forEach(each -> collect(each, used, all));
             }
@@ -145,13 +151,14 @@ final class ProofGraph {
     }
 
     /** The lemmas that cost little or nothing more, the cheapest first. */
-    private List<Lemma.At> known(Goal goal, Set<Lemma.At> used) {
-        if (goal.round == Goal.START) {
+    private List<CandidateLemma.AtPoint> known(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used) {
+        if (goal.round == ProofGraphNode.START) {
             return List.of();
         }
-        List<Lemma.At> inUse = Stream.concat(proved.stream(), used.stream()).toList();
-        Set<Lemma.At> known = new LinkedHashSet<>(Supporter.at(inUse, goal.round));
-        known.addAll(Supporter.at(inUse, goal.point));
+        List<CandidateLemma.AtPoint> inUse =
+                Stream.concat(proved.stream(), used.stream()).toList();
+        Set<CandidateLemma.AtPoint> known = new LinkedHashSet<>(SupportingLemmaFinder.at(inUse, goal.round));
+        known.addAll(SupportingLemmaFinder.at(inUse, goal.point));
         goal.keeps.ifPresent(kept -> known.add(supporter.placed(kept.lemma(), goal)));
         known.addAll(basics(goal.round));
         inUse.forEach(each -> known.add(each.lemma().at(goal.round)));
@@ -161,13 +168,13 @@ final class ProofGraph {
                 .toList();
     }
 
-    private boolean support(Goal goal, Set<Lemma.At> used) {
+    private boolean support(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used) {
         if (!goal.isClaimed() && goal.groups.size() > 1 && goal.setbacks > RETRIES) {
             // most likely it is true of the first group only, and no run has shown that
             return false;
         }
-        List<Lemma.At> known = known(goal, used);
-        List<Lemma.At> free = known.stream()
+        List<CandidateLemma.AtPoint> known = known(goal, used);
+        List<CandidateLemma.AtPoint> free = known.stream()
                 .filter(each -> proved.contains(each)
                         || used.contains(each)
                         || goal.keeps
@@ -178,7 +185,7 @@ final class ProofGraph {
         if (isHard && followsFromOneMore(goal, free)) {
             return true;
         }
-        Optional<List<Lemma.At>> support =
+        Optional<List<CandidateLemma.AtPoint>> support =
                 supporter.support(goal, isEnough(goal, free) ? free : withConjectures(goal, known));
         if (support.isPresent() && !isEnough(goal, support.get())) {
             // the solver gave up, so only a proof can tell which lemmas are needed
@@ -188,16 +195,17 @@ final class ProofGraph {
                             support.get().stream()
                                     .filter(it -> free.contains(it)
                                             || !it.counts()
-                                            || free.stream().noneMatch(Lemma.At::counts))
+                                            || free.stream().noneMatch(CandidateLemma.AtPoint::counts))
                                     .toList());
         }
         support.ifPresent(found -> {
             goal.support = found;
-            goal.status = induction.isEvident(goal, found) ? Goal.Status.PROVED : Goal.Status.SUPPORTED;
+            goal.status =
+                    induction.isEvident(goal, found) ? ProofGraphNode.Status.PROVED : ProofGraphNode.Status.SUPPORTED;
         });
-        if (goal.status == Goal.Status.SUPPORTED) {
+        if (goal.status == ProofGraphNode.Status.SUPPORTED) {
             // what holds of a quorum often holds of all in a small group, which so hides the need to count
-            boolean mayLackCount = !isHard && goal.support.stream().noneMatch(Lemma.At::counts);
+            boolean mayLackCount = !isHard && goal.support.stream().noneMatch(CandidateLemma.AtPoint::counts);
             if (!(mayLackCount && followsFromOneMore(goal, free)) && induction.failsInAnotherGroup(goal)) {
                 goal.reopen();
             }
@@ -206,12 +214,12 @@ final class ProofGraph {
     }
 
     /** Lets the prover choose the support: the lemmas in use, alone or with one conjecture that counts. */
-    private boolean followsFromOneMore(Goal goal, List<Lemma.At> free) {
-        if (goal.round == Goal.START) {
+    private boolean followsFromOneMore(ProofGraphNode goal, List<CandidateLemma.AtPoint> free) {
+        if (goal.round == ProofGraphNode.START) {
             return false;
         }
         Set<Function> cone = induction.cone(goal);
-        Stream<List<Lemma.At>> extended = conjectured(goal)
+        Stream<List<CandidateLemma.AtPoint>> extended = conjectured(goal)
                 .filter(it -> it.counts() && !free.contains(it))
                 .filter(it -> Rewriting.functions(it.term()).stream()
                         .allMatch(read ->
@@ -222,21 +230,21 @@ final class ProofGraph {
                 .anyMatch(lemmas -> isProved(goal, induction.proveAtOnce(goal, lemmas)));
     }
 
-    private Stream<Lemma.At> conjectured(Goal goal) {
+    private Stream<CandidateLemma.AtPoint> conjectured(ProofGraphNode goal) {
         return stock.conjectured(goal, properties).stream()
                 .filter(it -> isPlausible(it) && !goal.unhelpful.contains(it.lemma()));
     }
 
-    private boolean isEnough(Goal goal, List<Lemma.At> lemmas) {
-        Induction.Answer answer = induction.check(goal, lemmas);
+    private boolean isEnough(ProofGraphNode goal, List<CandidateLemma.AtPoint> lemmas) {
+        InductionChecker.Answer answer = induction.check(goal, lemmas);
         return answer.counterexample().isEmpty() && !answer.isGivenUp();
     }
 
     /** Adds conjectures if the goal needs them, and those that count only if the others are not enough. */
-    private List<Lemma.At> withConjectures(Goal goal, List<Lemma.At> known) {
-        Set<Lemma.At> all = new LinkedHashSet<>(known);
+    private List<CandidateLemma.AtPoint> withConjectures(ProofGraphNode goal, List<CandidateLemma.AtPoint> known) {
+        Set<CandidateLemma.AtPoint> all = new LinkedHashSet<>(known);
         for (boolean counts : List.of(false, true)) {
-            if (goal.round != Goal.START && !isEnough(goal, List.copyOf(all))) {
+            if (goal.round != ProofGraphNode.START && !isEnough(goal, List.copyOf(all))) {
                 conjectured(goal).filter(it -> it.counts() == counts).forEach(all::add);
             }
         }
@@ -244,14 +252,14 @@ final class ProofGraph {
     }
 
     /** Whether the goal is proved now, or open for another attempt. */
-    private boolean prove(Goal goal, Set<Lemma.At> used) {
+    private boolean prove(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used) {
         // In a small group every number is bounded, whatever the lemmas say. And a property that they imply there may
         // spare the prover an argument that it cannot find.
-        Stream<Lemma.At> claimed = known(goal, used).stream()
-                .filter(it -> it.lemma().property.isPresent() && !Statements.speaksOfStart(it.term()));
+        Stream<CandidateLemma.AtPoint> claimed = known(goal, used).stream()
+                .filter(it -> it.lemma().property.isPresent() && !SpecStatementWriter.speaksOfStart(it.term()));
         if (proveFrom(
                 goal,
-                Stream.concat(basics(goal.round).stream().filter(Lemma.At::isBound), claimed)
+                Stream.concat(basics(goal.round).stream().filter(CandidateLemma.AtPoint::isBound), claimed)
                         .toList())) {
             return true;
         }
@@ -262,7 +270,7 @@ final class ProofGraph {
         }
         if (!hasLearned && goal.isClaimed() && goal.unhelpful.size() < RETRIES) {
             hasLearned = goal.support.stream()
-                    .map(Lemma.At::lemma)
+                    .map(CandidateLemma.AtPoint::lemma)
                     .filter(it -> it.property.isEmpty())
                     .max(Comparator.comparingDouble(it -> it.cost))
                     .map(goal.unhelpful::add)
@@ -275,14 +283,14 @@ final class ProofGraph {
     }
 
     /** Tries a proof with more lemmas, and keeps those that it needs. */
-    private boolean proveFrom(Goal goal, List<Lemma.At> more) {
+    private boolean proveFrom(ProofGraphNode goal, List<CandidateLemma.AtPoint> more) {
         return isProved(goal, induction.prove(goal, more));
     }
 
-    private static boolean isProved(Goal goal, Optional<List<Lemma.At>> needed) {
+    private static boolean isProved(ProofGraphNode goal, Optional<List<CandidateLemma.AtPoint>> needed) {
         needed.ifPresent(support -> {
             goal.support = support;
-            goal.status = Goal.Status.PROVED;
+            goal.status = ProofGraphNode.Status.PROVED;
         });
         return needed.isPresent();
     }

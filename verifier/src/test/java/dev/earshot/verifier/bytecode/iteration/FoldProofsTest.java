@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Algorithms that are written with loops, tallies or streams are proved with their usual invariants. */
 class FoldProofsTest {
     static Stream<Class<?>> variants() {
-        return Stream.<Class<?>>of(Thirds.class, Voting.class)
+        return Stream.<Class<?>>of(OneThirdRuleVariants.class, LastVotingVariants.class)
                 .flatMap(family -> Arrays.stream(family.getClasses()).filter(family::isAssignableFrom));
     }
 
@@ -34,7 +34,7 @@ class FoldProofsTest {
 
         assertThat(round.operators().get(0).kind())
                 .isEqualTo(
-                        Thirds.class.isAssignableFrom(variant)
+                        OneThirdRuleVariants.class.isAssignableFrom(variant)
                                 ? MailboxOperator.Kind.SMALLEST_MOST_OFTEN
                                 : MailboxOperator.Kind.ARG_MAX);
     }

@@ -22,35 +22,37 @@ class CrossTest {
     private static final long SEED = 51;
     private static final int SLICE = 20;
 
-    private static List<Program> withElements() {
-        return Use.all().stream()
+    private static List<LibraryUseProgram> withElements() {
+        return LibraryUse.all().stream()
                 .filter(use -> !use.home().equals("unread"))
-                .flatMap(use -> Element.of(use).stream()
-                        .map(element ->
-                                new Program(use, element, Program.places(use).get(0))))
+                .flatMap(use -> SampleElementType.of(use).stream()
+                        .map(element -> new LibraryUseProgram(
+                                use, element, LibraryUseProgram.places(use).get(0))))
                 .toList();
     }
 
-    private static List<Program> inPlaces() {
-        return Use.all().stream()
-                .flatMap(use -> Program.places(use).stream().map(place -> new Program(use, Element.INTEGER, place)))
+    private static List<LibraryUseProgram> inPlaces() {
+        return LibraryUse.all().stream()
+                .flatMap(use -> LibraryUseProgram.places(use).stream()
+                        .map(place -> new LibraryUseProgram(use, SampleElementType.INTEGER, place)))
                 .toList();
     }
 
     /** A use that changes what it is given would empty a field, and then throw. */
-    private static List<Program> stored(Program.Place place) {
-        List<Program> programs = new ArrayList<>();
-        for (Use use : Use.all()) {
+    private static List<LibraryUseProgram> stored(LibraryUseProgram.Place place) {
+        List<LibraryUseProgram> programs = new ArrayList<>();
+        for (LibraryUse use : LibraryUse.all()) {
             if (use.home().isEmpty()
                     && use.givesCollection()
-                    && Program.takesCollection(use)
+                    && LibraryUseProgram.takesCollection(use)
                     && !use.mentions("return")) {
-                for (Program.Source source : Program.Source.values()) {
-                    for (Program.Store store : Program.Store.values()) {
-                        Stream.of(Program.Change.values())
-                                .filter(change -> source != Program.Source.LOCAL || change != Program.Change.SOURCE)
-                                .forEach(change ->
-                                        programs.add(new Program(use, Element.INTEGER, place, source, store, change)));
+                for (LibraryUseProgram.Source source : LibraryUseProgram.Source.values()) {
+                    for (LibraryUseProgram.Store store : LibraryUseProgram.Store.values()) {
+                        Stream.of(LibraryUseProgram.Change.values())
+                                .filter(change -> source != LibraryUseProgram.Source.LOCAL
+                                        || change != LibraryUseProgram.Change.SOURCE)
+                                .forEach(change -> programs.add(new LibraryUseProgram(
+                                        use, SampleElementType.INTEGER, place, source, store, change)));
                     }
                 }
             }
@@ -58,12 +60,13 @@ class CrossTest {
         return programs;
     }
 
-    private static List<Trials.Outcome> assertSound(List<Program> programs, Path directory) throws Exception {
-        List<Trials.Outcome> outcomes = Trials.of(programs, directory);
+    private static List<LibraryUseRunner.Outcome> assertSound(List<LibraryUseProgram> programs, Path directory)
+            throws Exception {
+        List<LibraryUseRunner.Outcome> outcomes = LibraryUseRunner.of(programs, directory);
         long read = outcomes.stream().filter(each -> each.refusals().isEmpty()).count();
         System.out.println(read + " of " + outcomes.size() + " programs are read");
 
-        assertThat(Trials.faults(outcomes)).as("seed " + SEED).isEmpty();
+        assertThat(LibraryUseRunner.faults(outcomes)).as("seed " + SEED).isEmpty();
         assertThat(read).isGreaterThan(outcomes.size() / 5);
         return outcomes;
     }
@@ -71,10 +74,13 @@ class CrossTest {
     @Tag("medium")
     @Test
     void a_slice_of_the_cross_is_refused_or_right(@TempDir Path directory) throws Exception {
-        List<Program> slice = new ArrayList<>();
-        for (List<Program> all :
-                List.of(withElements(), inPlaces(), stored(Program.Place.UPDATE), stored(Program.Place.INIT))) {
-            List<Program> shuffled = new ArrayList<>(all);
+        List<LibraryUseProgram> slice = new ArrayList<>();
+        for (List<LibraryUseProgram> all : List.of(
+                withElements(),
+                inPlaces(),
+                stored(LibraryUseProgram.Place.UPDATE),
+                stored(LibraryUseProgram.Place.INIT))) {
+            List<LibraryUseProgram> shuffled = new ArrayList<>(all);
             Collections.shuffle(shuffled, new Random(SEED));
             slice.addAll(shuffled.subList(0, SLICE));
         }
@@ -91,7 +97,7 @@ class CrossTest {
     @Tag("heavy")
     @Test
     void every_place_is_refused_or_right(@TempDir Path directory) throws Exception {
-        List<Trials.Outcome> outcomes = assertSound(inPlaces(), directory);
+        List<LibraryUseRunner.Outcome> outcomes = assertSound(inPlaces(), directory);
 
         assertThat(outcomes.stream()
                         .filter(each -> !each.program().use().home().equals("unread"))
@@ -103,12 +109,12 @@ class CrossTest {
     @Tag("heavy")
     @Test
     void every_way_to_store_and_change_in_update_is_refused_or_right(@TempDir Path directory) throws Exception {
-        assertSound(stored(Program.Place.UPDATE), directory);
+        assertSound(stored(LibraryUseProgram.Place.UPDATE), directory);
     }
 
     @Tag("heavy")
     @Test
     void every_way_to_store_in_init_and_change_is_refused_or_right(@TempDir Path directory) throws Exception {
-        assertSound(stored(Program.Place.INIT), directory);
+        assertSound(stored(LibraryUseProgram.Place.INIT), directory);
     }
 }

@@ -42,11 +42,11 @@ class MergesTest {
             }
             """;
 
-    private record Merge(Element element, String code) {}
+    private record Merge(SampleElementType element, String code) {}
 
     private static List<Protocol<?>> protocols(List<Merge> merges, Path directory)
             throws IOException, ClassNotFoundException {
-        StringBuilder source = new StringBuilder(Program.SHARED);
+        StringBuilder source = new StringBuilder(LibraryUseProgram.SHARED);
         for (int i = 0; i < merges.size(); i++) {
             source.append(TEMPLATE.replace("NAME", "M" + i)
                     .replace("ELEMENT", merges.get(i).element.code)
@@ -66,13 +66,14 @@ class MergesTest {
     @Test
     void a_merge_is_read_as_it_runs_for_every_type_of_values(@TempDir Path directory) throws Exception {
         List<Merge> merges = new ArrayList<>();
-        for (Element element : Element.values()) {
+        for (SampleElementType element : SampleElementType.values()) {
             merges.add(new Merge(
                     element,
                     merges.size() % 2 == 0 ? "known.putAll(other)" : "other.forEach((q, v) -> known.put(q, v))"));
         }
-        merges.add(new Merge(Element.BOOLEAN, "other.forEach((q, v) -> known.merge(q, v, Boolean::logicalAnd))"));
-        merges.add(new Merge(Element.SEALED, "other.forEach(known::putIfAbsent)"));
+        merges.add(new Merge(
+                SampleElementType.BOOLEAN, "other.forEach((q, v) -> known.merge(q, v, Boolean::logicalAnd))"));
+        merges.add(new Merge(SampleElementType.SEALED, "other.forEach(known::putIfAbsent)"));
 
         for (Protocol<?> protocol : protocols(merges, directory)) {
             Validator.validate(
@@ -85,9 +86,9 @@ class MergesTest {
     void merged_flags_and_records_are_proved_true_and_negated_ones_are_not(@TempDir Path directory) throws Exception {
         List<Protocol<?>> protocols = protocols(
                 List.of(
-                        new Merge(Element.BOOLEAN, "known.putAll(other)"),
-                        new Merge(Element.RECORD, "known.putAll(other)"),
-                        new Merge(Element.BOOLEAN, "other.forEach((q, v) -> known.put(q, !v))")),
+                        new Merge(SampleElementType.BOOLEAN, "known.putAll(other)"),
+                        new Merge(SampleElementType.RECORD, "known.putAll(other)"),
+                        new Merge(SampleElementType.BOOLEAN, "other.forEach((q, v) -> known.put(q, !v))")),
                 directory);
 
         assertThat(protocols)
@@ -99,7 +100,7 @@ class MergesTest {
     @Tag("medium")
     @Test
     void the_values_of_a_map_are_not_shown_as_a_set(@TempDir Path directory) throws Exception {
-        Protocol<?> flags = protocols(List.of(new Merge(Element.BOOLEAN, "known.putAll(other)")), directory)
+        Protocol<?> flags = protocols(List.of(new Merge(SampleElementType.BOOLEAN, "known.putAll(other)")), directory)
                 .get(0);
 
         assertThat(Reader.create().read(flags).orElseThrow().print())

@@ -13,10 +13,10 @@ interface JavaType {
     }
 
     /** An expression that computes a value, which is not null. */
-    String build(Scope scope);
+    String build(ExpressionScope scope);
 
     /** A condition on a value that is not null. */
-    default String test(String value, Scope scope) {
+    default String test(String value, ExpressionScope scope) {
         return equal(value, scope.value(this));
     }
 
@@ -26,7 +26,7 @@ interface JavaType {
     }
 
     /** What can be read from a value that is not null. */
-    default List<Access> parts(String value, Scope scope) {
+    default List<VariableAccess> parts(String value, ExpressionScope scope) {
         return List.of();
     }
 

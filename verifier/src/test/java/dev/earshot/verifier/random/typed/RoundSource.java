@@ -1,6 +1,6 @@
 package dev.earshot.verifier.random.typed;
 
-import dev.earshot.verifier.random.typed.Skeleton.Base;
+import dev.earshot.verifier.random.typed.ProtocolSkeleton.Base;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,45 +8,46 @@ import java.util.function.Function;
 
 /** A random round, and what is known to be true of it. */
 final class RoundSource {
-    private final Skeleton skeleton;
-    private final Dice dice;
-    private final Scope state;
+    private final ProtocolSkeleton skeleton;
+    private final GeneratorChoices dice;
+    private final ExpressionScope state;
     private final JavaType message;
 
     final String name;
 
     /** The field that the round computes from the state alone, and no other statement of it writes. */
-    final Access computed;
+    final VariableAccess computed;
 
     /** What that field becomes. */
     final String computation;
 
     /** The field that the round only sets to messages, if it has one. */
-    final Optional<Access> received;
+    final Optional<VariableAccess> received;
 
     /** What a process sends, if it sends. */
     final String sent;
 
     /** The fields that the round leaves alone. */
-    final List<Access> untouched;
+    final List<VariableAccess> untouched;
 
-    private final List<Access> written = new ArrayList<>();
+    private final List<VariableAccess> written = new ArrayList<>();
     private final String text;
 
-    RoundSource(Skeleton skeleton, String name, Types types) {
+    RoundSource(ProtocolSkeleton skeleton, String name, TypeGenerator types) {
         this.skeleton = skeleton;
         this.name = name;
         this.dice = skeleton.dice();
         this.state = skeleton.state();
-        List<Access> free = new ArrayList<>(skeleton.fields());
+        List<VariableAccess> free = new ArrayList<>(skeleton.fields());
         this.computed = free.remove(dice.below(free.size()));
         this.computation = state.value(computed.type());
         this.received = Optional.of(dice.among(free))
                 .filter(field -> dice.chance(0.6)
                         && !(skeleton.isAltered() && field.type().holdsMap()));
         received.ifPresent(free::remove);
-        this.message = received.map(Access::type)
-                .orElseGet(() -> types.draw(1, skeleton.isAltered() ? Types.Use.WITHOUT_MAPS : Types.Use.STATE));
+        this.message = received.map(VariableAccess::type)
+                .orElseGet(() ->
+                        types.draw(1, skeleton.isAltered() ? TypeGenerator.Use.WITHOUT_MAPS : TypeGenerator.Use.STATE));
         this.sent = state.value(message);
         free.stream().filter(field -> dice.chance(0.85)).forEach(written::add);
         free.removeAll(written);
@@ -69,7 +70,7 @@ final class RoundSource {
                 () -> "outbox.broadcast(" + sent + ");",
                 () -> "outbox.broadcast(" + sent + ");",
                 () -> "if (" + state.condition() + ") { outbox.broadcast(" + sent + "); }",
-                () -> "outbox.send(" + state.value(Scalars.PID) + ", " + sent + ");",
+                () -> "outbox.send(" + state.value(ScalarTypes.PID) + ", " + sent + ");",
                 () -> "outbox.sendEach(receiver -> " + sent + ");");
     }
 
@@ -84,7 +85,7 @@ final class RoundSource {
         return "    " + String.join("\n    ", statements) + "\n";
     }
 
-    private String statement(Access field) {
+    private String statement(VariableAccess field) {
         JavaType type = field.type();
         String assigned = field.code() + " = ";
         if (!field.guard().isEmpty() && dice.chance(0.2)) {
@@ -99,17 +100,17 @@ final class RoundSource {
     }
 
     /** The state, and what the mailbox says as a whole. */
-    private Scope summarised() {
-        Scope scope =
-                state.with(new Access("inbox.size()", Scalars.INT)).with(new Access("inbox.senders()", Scalars.SET));
-        Access each = new Access(dice.fresh("m"), message);
-        for (Access key : state.over(List.of(each)).accesses()) {
+    private ExpressionScope summarised() {
+        ExpressionScope scope = state.with(new VariableAccess("inbox.size()", ScalarTypes.INT))
+                .with(new VariableAccess("inbox.senders()", ScalarTypes.SET));
+        VariableAccess each = new VariableAccess(dice.fresh("m"), message);
+        for (VariableAccess key : state.over(List.of(each)).accesses()) {
             if (key.type().isOrdered() && key.guard().isEmpty()) {
                 String function = each.code() + " -> " + key.code() + ")";
                 String call = key.equals(each)
                         ? dice.word("min()", "max()", "smallestMostOften()", "smallest(1)")
                         : "<" + key.type().name() + ">" + dice.word("min(", "max(", "smallest(1, ") + function;
-                return scope.with(new Access("inbox." + call, key.type(), "!inbox.isEmpty()"));
+                return scope.with(new VariableAccess("inbox." + call, key.type(), "!inbox.isEmpty()"));
             }
         }
         return scope;
@@ -117,11 +118,11 @@ final class RoundSource {
 
     /** A condition on the mailbox. */
     private String heard() {
-        Access each = new Access(dice.fresh("m"), message);
+        VariableAccess each = new VariableAccess(dice.fresh("m"), message);
         String condition = each.code() + " -> " + state.test(each) + ")";
         return dice.oneOf(
                 () -> dice.word("inbox.isMajority()", "!inbox.isEmpty()", "inbox.isComplete()"),
-                () -> "inbox.size() > " + state.value(Scalars.INT),
+                () -> "inbox.size() > " + state.value(ScalarTypes.INT),
                 () -> "inbox." + dice.word("exists(", "forAll(") + condition,
                 () -> "2 * inbox.count(" + condition + " > n()",
                 () -> "inbox.where(" + condition + ".has(" + state.process() + ")",
@@ -129,8 +130,8 @@ final class RoundSource {
     }
 
     /** A statement that takes one message, if there is one. */
-    private String receiving(Function<Access, String> body) {
-        Access each = new Access(dice.fresh("m"), message);
+    private String receiving(Function<VariableAccess, String> body) {
+        VariableAccess each = new VariableAccess(dice.fresh("m"), message);
         String sender = skeleton.base() == Base.COORDINATED ? "coord()" : state.process();
         String condition = each.code() + " -> " + state.test(each) + ")";
         List<String> way = dice.oneOf(
@@ -141,8 +142,8 @@ final class RoundSource {
                 () -> List.of(
                         "!inbox.isEmpty()",
                         "inbox.maxBy(" + each.code() + " -> "
-                                + state.over(List.of(each)).value(Scalars.INT) + ")"));
-        Access taken = new Access(dice.fresh("m"), message);
+                                + state.over(List.of(each)).value(ScalarTypes.INT) + ")"));
+        VariableAccess taken = new VariableAccess(dice.fresh("m"), message);
         return "if (" + (state.dares() ? state.condition() : way.get(0)) + ") { " + message.name() + " " + taken.code()
                 + " = " + way.get(1) + "; " + body.apply(taken) + " }";
     }

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.random.typed;
 
-import static dev.earshot.verifier.random.typed.Scope.about;
+import static dev.earshot.verifier.random.typed.ExpressionScope.about;
 
-import dev.earshot.verifier.random.typed.Skeleton.Base;
+import dev.earshot.verifier.random.typed.ProtocolSkeleton.Base;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,15 +14,15 @@ final class SpecSource {
     private static final List<String> ODD_NAMES =
             List.of("init", "round R", "claim \\\"x\\\"", "a: b", "there are processes", "n >= 1", "|ü;", "defined");
 
-    private final Skeleton skeleton;
+    private final ProtocolSkeleton skeleton;
     private final List<RoundSource> rounds;
-    private final Dice dice;
-    private final Scope state;
+    private final GeneratorChoices dice;
+    private final ExpressionScope state;
     private final Set<String> oddNames = new HashSet<>();
     private final List<String> statements = new ArrayList<>();
 
     /** @param rounds those of a phase, in order */
-    SpecSource(Skeleton skeleton, List<RoundSource> rounds) {
+    SpecSource(ProtocolSkeleton skeleton, List<RoundSource> rounds) {
         this.skeleton = skeleton;
         this.rounds = rounds;
         this.dice = skeleton.dice();
@@ -118,13 +118,13 @@ final class SpecSource {
         return "(" + String.join(" || ", conditions) + ")";
     }
 
-    private static String same(Access field, String first, String second) {
+    private static String same(VariableAccess field, String first, String second) {
         return "Objects.equals(" + about(first, field.code()) + ", " + about(second, field.code()) + ")";
     }
 
     /** Any claim about a state. */
     private String anything(String g) {
-        Access field = dice.among(skeleton.fields());
+        VariableAccess field = dice.among(skeleton.fields());
         return dice.oneOf(
                 () -> g + ".forAll(one -> " + some(2, "one") + ")",
                 () -> g + ".exists(one -> " + some(2, "one") + ")",
@@ -136,7 +136,7 @@ final class SpecSource {
 
     /** All other claims rest on the invariants, so most of these are true. */
     private void invariants() {
-        for (Access field : skeleton.fields()) {
+        for (VariableAccess field : skeleton.fields()) {
             if (!field.guard().isEmpty() && dice.chance(0.1)) {
                 state("invariant", "g -> g.forAll(one -> " + about("one", field.guard()) + ")", "");
             }
@@ -200,7 +200,7 @@ final class SpecSource {
         if (dice.chance(0.6)) {
             state("property", "g -> " + anything("g"), "");
         }
-        Access field = dice.among(skeleton.fields());
+        VariableAccess field = dice.among(skeleton.fields());
         String term = "one -> " + about("one", field.code());
         if (dice.chance(0.25) && field.guard().isEmpty()) {
             state(

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.random.typed;
 
-import static dev.earshot.verifier.random.typed.Scope.SELF;
+import static dev.earshot.verifier.random.typed.ExpressionScope.SELF;
 
-import dev.earshot.verifier.random.typed.Skeleton.Base;
-import dev.earshot.verifier.random.typed.Types.Use;
+import dev.earshot.verifier.random.typed.ProtocolSkeleton.Base;
+import dev.earshot.verifier.random.typed.TypeGenerator.Use;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,33 +15,33 @@ import java.util.stream.Collectors;
 public final class TypedSource {
     private static final List<String> ROUNDS = List.of("R", "Vote", "init", "claim", "start", "output", "Über");
 
-    private final Dice dice;
+    private final GeneratorChoices dice;
     private final String name;
 
     /** Most protocols are small, since many small ones find more in the same time. */
     private final boolean isLarge;
 
     private final Set<String> members = new HashSet<>();
-    private final Optional<Scalars.Opaque> opaque;
-    private final Types types;
-    private final Optional<Unsupported> unsupported;
+    private final Optional<ScalarTypes.Opaque> opaque;
+    private final TypeGenerator types;
+    private final Optional<UnsupportedType> unsupported;
     private final List<String> parameters = new ArrayList<>();
-    private final List<Access> fields = new ArrayList<>();
+    private final List<VariableAccess> fields = new ArrayList<>();
     private final StringBuilder declarations = new StringBuilder();
     private final StringBuilder init = new StringBuilder();
     private final String text;
 
     /** The protocol of this seed, as a class of this name. */
     public TypedSource(String name, long seed) {
-        this.dice = new Dice(seed);
+        this.dice = new GeneratorChoices(seed);
         this.name = name;
         this.isLarge = dice.chance(0.1);
         this.opaque = dice.chance(0.4)
-                ? Optional.of(new Scalars.Opaque(dice.word("V", "V", "String"), dice.member(members)))
+                ? Optional.of(new ScalarTypes.Opaque(dice.word("V", "V", "String"), dice.member(members)))
                 : Optional.empty();
-        this.types = new Types(dice, opaque.map(JavaType.class::cast));
-        this.unsupported = dice.chance(0.05) ? Optional.of(dice.among(Unsupported.ALL)) : Optional.empty();
-        this.text = Scope.inCode(written());
+        this.types = new TypeGenerator(dice, opaque.map(JavaType.class::cast));
+        this.unsupported = dice.chance(0.05) ? Optional.of(dice.among(UnsupportedType.ALL)) : Optional.empty();
+        this.text = ExpressionScope.inCode(written());
     }
 
     /** The compilation unit. */
@@ -56,14 +56,15 @@ public final class TypedSource {
 
     /** What a refusal must name, if the protocol has a type that is not supported. */
     public Optional<String> refusedFor() {
-        return unsupported.map(Unsupported::named);
+        return unsupported.map(UnsupportedType::named);
     }
 
     private String written() {
-        Scope scope = new Scope(dice, parameterFields(), isLarge ? 2 : 1, dice.chance(0.25) ? 0.3 : 0);
-        Optional<Access> input = input();
+        ExpressionScope scope =
+                new ExpressionScope(dice, parameterFields(), isLarge ? 2 : 1, dice.chance(0.25) ? 0.3 : 0);
+        Optional<VariableAccess> input = input();
         boolean isInputUnsupported = unsupported.isPresent() && opaque.isEmpty() && dice.chance(0.3);
-        Scope state = stateFields(scope, input.filter(any -> !isInputUnsupported));
+        ExpressionScope state = stateFields(scope, input.filter(any -> !isInputUnsupported));
         String inputType = isInputUnsupported
                 ? unsupportedType()
                 : input.map(it -> it.type().name()).orElse("Void");
@@ -72,7 +73,8 @@ public final class TypedSource {
         }
         JavaType output = dice.chance(0.8) ? dice.among(fields).type() : types.draw(1, Use.STATE);
         Base base = dice.among(List.of(Base.values()));
-        Skeleton skeleton = new Skeleton(name, base, fields, parameters, output, state, dice.chance(0.12));
+        ProtocolSkeleton skeleton =
+                new ProtocolSkeleton(name, base, fields, parameters, output, state, dice.chance(0.12));
         List<RoundSource> rounds = rounds(skeleton);
         boolean isGeneric = opaque.filter(it -> it.name().equals("V")).isPresent();
         String bound = isGeneric ? "<V extends Comparable<V>>" : "";
@@ -96,13 +98,16 @@ public final class TypedSource {
     }
 
     private String unsupportedType() {
-        Unsupported type = unsupported.orElseThrow();
+        UnsupportedType type = unsupported.orElseThrow();
         declarations.append(type.declaration()).append('\n');
-        return dice.<JavaType>oneOf(() -> type, () -> new Composites.Option(type), () -> Types.pair(Scalars.INT, type))
+        return dice.<JavaType>oneOf(
+                        () -> type,
+                        () -> new CompositeTypes.Option(type),
+                        () -> TypeGenerator.pair(ScalarTypes.INT, type))
                 .name();
     }
 
-    private List<Access> parameterFields() {
+    private List<VariableAccess> parameterFields() {
         for (int left = dice.chance(0.2) ? 1 + dice.below(6) / 5 : 0; left > 0; left--) {
             parameters.add(dice.member(members));
         }
@@ -114,26 +119,28 @@ public final class TypedSource {
                         .collect(Collectors.joining())
                 + " }\n");
         return parameters.stream()
-                .map(each -> new Access(SELF + each, Scalars.INT))
+                .map(each -> new VariableAccess(SELF + each, ScalarTypes.INT))
                 .toList();
     }
 
     /** The parameter of {@code init}, unless it is {@code Void}; the opaque value is kept from it. */
-    private Optional<Access> input() {
+    private Optional<VariableAccess> input() {
         if (opaque.isEmpty()) {
             return dice.chance(0.05)
                     ? Optional.empty()
-                    : Optional.of(new Access("given", types.draw(dice.below(isLarge ? 3 : 2), Use.WITHOUT_MAPS)));
+                    : Optional.of(
+                            new VariableAccess("given", types.draw(dice.below(isLarge ? 3 : 2), Use.WITHOUT_MAPS)));
         }
-        Scalars.Opaque type = opaque.get();
+        ScalarTypes.Opaque type = opaque.get();
         boolean isAlone = dice.chance(0.75);
         declarations.append(type.name() + " " + type.field() + ";\n");
         init.append("  " + type.field() + (isAlone ? " = given;\n" : " = given.first();\n"));
-        return Optional.of(new Access("given", isAlone ? type : Types.pair(type, types.draw(0, Use.WITHOUT_MAPS))));
+        return Optional.of(new VariableAccess(
+                "given", isAlone ? type : TypeGenerator.pair(type, types.draw(0, Use.WITHOUT_MAPS))));
     }
 
-    private Scope stateFields(Scope constants, Optional<Access> input) {
-        Scope state = constants;
+    private ExpressionScope stateFields(ExpressionScope constants, Optional<VariableAccess> input) {
+        ExpressionScope state = constants;
         for (int left = isLarge ? 3 : 2; left > 0; left--) {
             JavaType type = input.isPresent() && fields.isEmpty() && dice.chance(0.6)
                     ? input.get().type()
@@ -145,7 +152,7 @@ public final class TypedSource {
                 init.append("  " + field + " = "
                         + input.map(state::with).orElse(state).value(type) + ";\n");
             }
-            Access access = new Access(SELF + field, type, startsNull ? SELF + field + " != null" : "");
+            VariableAccess access = new VariableAccess(SELF + field, type, startsNull ? SELF + field + " != null" : "");
             fields.add(access);
             state = state.with(access);
         }
@@ -153,7 +160,7 @@ public final class TypedSource {
     }
 
     /** One round or two. */
-    private List<RoundSource> rounds(Skeleton skeleton) {
+    private List<RoundSource> rounds(ProtocolSkeleton skeleton) {
         Set<String> taken = new HashSet<>();
         List<RoundSource> rounds =
                 new ArrayList<>(List.of(new RoundSource(skeleton, dice.unused(ROUNDS, taken), types)));
@@ -163,7 +170,7 @@ public final class TypedSource {
         return rounds;
     }
 
-    private static String output(Scope state, JavaType type) {
+    private static String output(ExpressionScope state, JavaType type) {
         return "protected Optional<" + type.name() + "> output() { return " + state.condition() + " ? Optional.<"
                 + type.name() + ">of(" + state.value(type) + ") : Optional.empty(); }\n";
     }

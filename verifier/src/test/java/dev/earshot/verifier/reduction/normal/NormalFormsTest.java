@@ -120,7 +120,7 @@ class NormalFormsTest {
     void a_count_keeps_its_value_unless_its_outer_condition_is_lost() {
         assertExact(
                 random -> count(Q, conjunction(random)),
-                it -> Rewriting.rewrite(it, CountConditions::normalised),
+                it -> Rewriting.rewrite(it, CountNormaliser::normalised),
                 part -> part instanceof Apply test && test.is(Operator.ITE) && test.argument(1) instanceof Bind
                         ? test.argument(1)
                         : part);
@@ -129,14 +129,16 @@ class NormalFormsTest {
     @Test
     void a_quantifier_over_values_says_the_same_unless_it_has_those_that_nobody_holds() {
         assertExact(
-                NormalFormsTest::tallied, it -> Rewriting.rewrite(it, Tallies::byValues), NormalFormsTest::neverEmpty);
+                NormalFormsTest::tallied,
+                it -> Rewriting.rewrite(it, TallyQuantifierRewriter::byValues),
+                NormalFormsTest::neverEmpty);
     }
 
     @Test
     void some_process_is_such_if_their_number_is_positive() {
         assertExact(
                 random -> exists(Q, and(apply(FLAG, Q), formula(random))),
-                it -> Normaliser.counted(it, any -> true),
+                it -> SequentNormaliser.counted(it, any -> true),
                 NormalFormsTest::neverEmpty);
     }
 
@@ -152,9 +154,9 @@ class NormalFormsTest {
                                         apply(HO, P, Q),
                                         or(apply(FLAG, Q), formula(random)),
                                         apply(DECIDED, Q)))),
-                it -> and(Cone.parts(it)),
+                it -> and(ConeOfInfluence.parts(it)),
                 part -> part instanceof Bind some && some.is(Binder.EXISTS)
-                        ? and(CountConditions.conjuncts(some.body()).stream()
+                        ? and(CountNormaliser.conjuncts(some.body()).stream()
                                 .map(it -> exists(some.variables(), it))
                                 .toList())
                         : part);
@@ -172,7 +174,7 @@ class NormalFormsTest {
     void instances_at_tested_indices_say_the_same_unless_they_replace_the_quantifier() {
         assertExact(
                 NormalFormsTest::indexed,
-                Endpoints::instantiated,
+                EndpointInstantiation::instantiated,
                 part -> part instanceof Bind bind && bind.variables().get(0).sort() == Sort.INT
                         ? (bind.is(Binder.EXISTS) ? Literal.FALSE : Literal.TRUE)
                         : part);
@@ -183,7 +185,7 @@ class NormalFormsTest {
         Term one = count(Q, and(apply(HO, P, Q), eq(apply(X, Q), apply(X, P)), apply(FLAG, P)));
         Term other = count(Q, and(apply(FLAG, P), eq(apply(X, P), apply(X, Q)), apply(HO, P, Q)));
 
-        assertThat(CountConditions.normalised(one)).isSameAs(CountConditions.normalised(other));
+        assertThat(CountNormaliser.normalised(one)).isSameAs(CountNormaliser.normalised(other));
     }
 
     @Test
@@ -198,6 +200,6 @@ class NormalFormsTest {
                 List.of(invariant, bound, new Labelled("round", and(round, unused))),
                 new Labelled("goal", forAll(P, next)));
 
-        assertThat(Normaliser.of(sequent).hypotheses()).containsExactly(invariant, new Labelled("round", round));
+        assertThat(SequentNormaliser.of(sequent).hypotheses()).containsExactly(invariant, new Labelled("round", round));
     }
 }

@@ -17,7 +17,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -255,7 +255,7 @@ class QuorumProofsTest {
         });
         Reader reader = Reader.create();
 
-        assertThat(RoutineInvariants.added(
+        assertThat(AuxiliaryInvariants.added(
                                 reader,
                                 protocol,
                                 reader.read(protocol).orElseThrow().model(),

@@ -1,0 +1,118 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.console.Assumed;
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.ParameterOption;
+import dev.earshot.cli.options.Protocols;
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.LegacyDefaults;
+import dev.earshot.experiments.Models;
+import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.file.ExperimentFile;
+import dev.earshot.specs.lockstep.Protocol;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an experiment from its file and from {@code --set}. */
+@NullMarked
+final class ExperimentLoader {
+    /** No value of a list begins as the second half of 0,05 does. */
+    private static final Pattern FRACTION = Pattern.compile("[0-9],0[0-9]");
+
+    private ExperimentLoader() {}
+
+    static List<SettingLine> entries(Console console, @Nullable Path file, List<String> settings) {
+        List<SettingLine> entries = new ArrayList<>();
+        if (file != null) {
+            entries.addAll(ExperimentFile.read(console.resolve(file), file.toString()));
+        } else if (settings.isEmpty()) {
+            throw new InputException("no experiment is given; name a file, or say --set protocol=LastVoting and what"
+                    + " else is to be set; see earshot experiment --help");
+        }
+        settings.forEach(setting -> entries.add(entry(setting)));
+        return entries;
+    }
+
+    static Experiment read(Console console, ClassPathOption classPath, List<SettingLine> entries) {
+        return read(console, classPath, entries, false);
+    }
+
+    /** The experiment of shards. Those from before 0.6.0 name no rules. */
+    static Experiment stored(Console console, ClassPathOption classPath, List<SettingLine> entries) {
+        boolean former = entries.stream().noneMatch(entry -> entry.key().equals(Key.RULES.word()));
+        return read(console, classPath, LegacyDefaults.under(LegacyDefaults.ALL, entries), former);
+    }
+
+    private static Experiment read(
+            Console console, ClassPathOption classPath, List<SettingLine> entries, boolean former) {
+        ClassPath classes = classPath.get(console);
+        Experiment experiment = Experiment.of(
+                entries,
+                (text, n) -> protocol(text, n, classes),
+                new Models(classes.loader(), console.directory(), former));
+        experiment
+                .settings()
+                .forEach(setting -> Assumed.requireLiars(
+                        setting.protocol(), experiment.axes().getOrDefault(Key.ADVERSARY, List.of())));
+        Set<Class<?>> tested = new HashSet<>();
+        for (var setting : experiment.settings()) {
+            if (tested.add(setting.protocol().type())) {
+                Protocols.warnOfHashOrder(setting.protocol(), console);
+            }
+        }
+        return experiment;
+    }
+
+    /** Values are separated by commas outside of parentheses. */
+    private static SettingLine entry(String setting) {
+        int equals = setting.indexOf('=');
+        if (equals <= 0) {
+            throw new InputException("--set " + setting + " is not KEY=VALUES, as in --set n=3,5");
+        }
+        List<SettingLine.Value> values = new ArrayList<>();
+        int depth = 0;
+        int begin = equals + 1;
+        for (int i = begin; i <= setting.length(); i++) {
+            char c = i == setting.length() ? ',' : setting.charAt(i);
+            depth += c == '(' ? 1 : c == ')' ? -1 : 0;
+            boolean decimal = c == ','
+                    && i < setting.length()
+                    && FRACTION.matcher(setting).region(i - 1, setting.length()).lookingAt();
+            if (c == ',' && !decimal && (depth <= 0 || i == setting.length())) {
+                values.add(new SettingLine.Value(
+                        "--set", setting.substring(begin, i).strip()));
+                begin = i + 1;
+            }
+        }
+        return new SettingLine("--set", setting.substring(0, equals).strip(), values);
+    }
+
+    /** An algorithm with parameters in parentheses. */
+    private static Protocol<?> protocol(String text, int n, ClassPath classes) {
+        int open = text.indexOf('(');
+        String name = open < 0 ? text : text.substring(0, open).strip();
+        List<String> parameters = new ArrayList<>();
+        if (open >= 0 && text.endsWith(")")) {
+            for (String parameter : text.substring(open + 1, text.length() - 1).split(",", 0)) {
+                parameters.add(parameter.strip());
+            }
+        }
+        try {
+            Class<?> type = Protocols.find(name, classes);
+            return Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
+
+        } catch (InputException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.earshot.cli.log.admission;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.verify.PreflightVerification;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.protocols.Catalog;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.variation.DecisionFacts;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Decides whether a protocol may run a log, and with which fast paths. */
+public final class LogProtocolAdmission {
+    @Option(names = "--allow-refuted", description = "Begin a new log even with a protocol that verify refutes.")
+    boolean allowsRefuted;
+
+    /** For picocli. */
+    public LogProtocolAdmission() {}
+
+    /**
+     * The protocol with the fast paths that it has earned; empty if it is refuted and must not run.
+     *
+     * @param hasStore whether it has decided slots before, which have to stay readable
+     */
+    public Optional<SlotProtocol> admit(Console console, Protocol<?> protocol, boolean hasStore)
+            throws InterruptedException {
+        SlotProtocol slots = SlotProtocol.of(protocol);
+        Exit verdict = protocol.spec().given().isEmpty() && isProvedInTheBuild(protocol) ? Exit.HOLDS : Exit.UNDECIDED;
+        try {
+            verdict = verdict == Exit.HOLDS
+                    ? verdict
+                    : PreflightVerification.verify(console, forAllInputs(console, protocol));
+            if (verdict == Exit.HOLDS) {
+                return Optional.of(DecisionFacts.of(protocol)
+                        .map(facts -> slots.proved(facts.repeatableRounds(), facts.needsMajority(slots.earlyRound())))
+                        .orElse(slots));
+            }
+        } catch (RuntimeException | AssertionError e) {
+            // a store has to open even where the solver does not load
+            console.err().println("warning: the verifier cannot run on " + protocol.name() + ": " + e.getMessage());
+        }
+        if (verdict == Exit.REFUTED && !hasStore && !allowsRefuted) {
+            console.out()
+                    .println("REFUTED: a run breaks a claim of " + protocol.name()
+                            + ", so no log is begun with it; mend it, or give --allow-refuted");
+            return Optional.empty();
+        }
+        if (verdict != Exit.HOLDS) {
+            console.err()
+                    .println(
+                            "warning: " + protocol.name() + (verdict == Exit.REFUTED ? " is refuted" : " is not proved")
+                                    + ", so members may disagree and lose writes; earshot verify says why");
+        }
+        return Optional.of(slots);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Protocol<P> forAllInputs(Console console, Protocol<P> protocol) {
+        List<String> given =
+                protocol.spec().given().stream().map(it -> it.name()).toList();
+        if (given.isEmpty()) {
+            return protocol;
+        }
+        console.err().println("note: a log has any inputs, so " + protocol.name() + " is verified without " + given);
+        return protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !given.contains(name)));
+    }
+
+    private static boolean isProvedInTheBuild(Protocol<?> protocol) {
+        return Catalog.entries().stream()
+                .anyMatch(entry ->
+                        entry.type().equals(protocol.type()) && entry.unproved().isEmpty());
+    }
+}

@@ -1,0 +1,117 @@
+package dev.earshot.cli.report;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.account.ClaimStatusTable.Kind;
+import dev.earshot.specs.account.OverallOutcome;
+import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Records the status of each claim for a command that watches given runs and searches for none. Each safety claim has
+ * to be evaluated. Such runs cannot refute a reachable claim, nor a termination whose good rounds do not occur.
+ */
+@NullMarked
+public final class ObservedRunVerdicts {
+    private final Protocol<?> protocol;
+    private final ClaimStatusTable account;
+
+    /** @param held for each safety claim, how often it was evaluated and true */
+    public ObservedRunVerdicts(Protocol<?> protocol, Map<String, Long> held) {
+        this.protocol = protocol;
+        this.account = ClaimStatusTable.of(protocol.spec());
+        for (ClaimStatusTable.Entry claim : account.entries()) {
+            if (!claim.kind().isSafety()) {
+                account.record(
+                        claim.name(),
+                        ClaimStatus.OUT_OF_SCOPE,
+                        claim.kind() == Kind.REACHABLE
+                                ? "no run is searched for"
+                                : "checked only where its good rounds occur");
+            } else if (held.getOrDefault(claim.name(), 0L) > 0) {
+                account.record(claim.name(), ClaimStatus.HOLDS);
+            } else {
+                account.record(claim.name(), ClaimStatus.NOT_CHECKED, "no run was seen to get that far");
+            }
+        }
+        if (account.claimsNothing() && ClaimMessages.slip(protocol).isEmpty()) {
+            account.allowNoClaims();
+        }
+    }
+
+    /** How often each safety claim is evaluated in so many rounds from the first, which is counted from 0. */
+    public static <P extends RoundProcess<?, ?>> Map<String, Long> evaluations(
+            Protocol<P> protocol, int first, int rounds) {
+        Map<String, Long> counts = new LinkedHashMap<>();
+        for (Claim<P> claim : protocol.spec().claims()) {
+            if (claim.kind() != Claim.Kind.REACHABLE) {
+                counts.put(
+                        claim.name(),
+                        IntStream.rangeClosed(0, rounds)
+                                .filter(done -> ClaimWatch.isAsked(protocol, claim, first + done, done > 0))
+                                .count());
+            }
+        }
+        return counts;
+    }
+
+    /** The answer for a run that violates this claim, which ends the checking of the others. */
+    public static Answer refuted(Protocol<?> protocol, String violated, Answer answer) {
+        ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
+        account.allowNoClaims();
+        account.refute(violated);
+        return answer.accounted(account, "");
+    }
+
+    /** Records that the good rounds of a termination occurred, and led to its goal. */
+    public void exercised(String termination) {
+        account.record(termination, ClaimStatus.HOLDS);
+    }
+
+    /** What the claims add up to. */
+    public OverallOutcome outcome() {
+        return account.outcome();
+    }
+
+    /** The answer for runs that violate no claim. */
+    public Answer unrefuted(Answer answer) {
+        return answer.accounted(account, gaps() + scope());
+    }
+
+    /** A line if nothing is claimed, or a claim that counts was not checked. */
+    public String gaps() {
+        if (account.entries().isEmpty()) {
+            return account.claimsNothing()
+                    ? ClaimMessages.nothingClaimed(protocol) + "\n"
+                    : "  note: " + protocol.name() + " has no claims, so nothing was checked\n";
+        }
+        if (account.outcome() == OverallOutcome.HOLDS) {
+            return "";
+        }
+        List<ClaimStatusTable.Entry> open = account.entries(ClaimStatus.NOT_CHECKED);
+        return "  undecided: no run of " + protocol.name() + " was seen to test "
+                + (open.isEmpty() ? "a claim" : '"' + open.get(0).name() + '"')
+                + (open.size() > 1 ? " and " + (open.size() - 1) + " more" : "") + "; try sample or explore\n";
+    }
+
+    /** A line with the kinds of its claims that such runs do not decide, if it has any. */
+    public String scope() {
+        String kinds = account.entries().stream()
+                .map(ClaimStatusTable.Entry::kind)
+                .filter(kind -> !kind.isSafety())
+                .distinct()
+                .map(kind ->
+                        kind == Kind.REACHABLE ? "reachable claims" : "termination, unless its good rounds occurred")
+                .collect(Collectors.joining("; "));
+        return kinds.isEmpty() ? "" : "  not checked: " + kinds + "\n";
+    }
+}

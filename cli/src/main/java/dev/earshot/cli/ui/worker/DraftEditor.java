@@ -1,0 +1,288 @@
+package dev.earshot.cli.ui.worker;
+
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.ParameterOption;
+import dev.earshot.cli.options.Protocols;
+import dev.earshot.cli.options.ValueText;
+import dev.earshot.cli.ui.worker.ScheduleDraft.Coin;
+import dev.earshot.cli.ui.worker.ScheduleDraft.Round;
+import dev.earshot.cli.ui.worker.ScheduleDraft.Start;
+import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.specs.ProcessHost.Limits;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Moment;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Applies one edit to a draft. The field {@code at} is the step that it concerns: 0 is the start, i the i-th round. */
+final class DraftEditor {
+    private enum Edit {
+        HEAR,
+        LIE,
+        ALL,
+        CUT,
+        SPLIT,
+        RANDOM,
+        ADD,
+        DELETE,
+        END,
+        INPUT,
+        SIZE,
+        PARAMETER,
+        COORDINATOR,
+        COIN,
+        DETACH,
+        FIELD,
+        ALIVE
+    }
+
+    private final LoadedDraft loaded;
+    private final ScheduleDraft draft;
+    /** The draft with its stopped processes, which only a cut keeps. */
+    private final ScheduleDraft observed;
+
+    private final RequestForm form;
+    private final int n;
+
+    DraftEditor(LoadedDraft loaded, RequestForm form) {
+        this.loaded = loaded.unobserved();
+        this.draft = this.loaded.draft();
+        this.observed = loaded.draft();
+        this.form = form;
+        this.n = draft.n();
+    }
+
+    ScheduleDraft apply() {
+        return switch (form.choice("edit", Edit.class)) {
+            case HEAR -> hear(place());
+            case LIE -> lie(place(), form.text("value"));
+            case ALL -> replaced(Collections.nCopies(count(), Round.of(n, (p, q) -> true)));
+            case CUT -> cut(process("process"));
+            case SPLIT -> split(form.number("process", 1, n - 1));
+            case RANDOM -> replaced(RandomRounds.draw(loaded.after(step(1) - 1), count(), form));
+            case ADD -> add(form.number("count", 1, ScheduleDraft.ROUNDS));
+            case DELETE -> delete(step(1) - 1);
+            case END -> observed.first(step(0));
+            case INPUT ->
+                draft.withSetup(draft.parameters(), with(draft.inputs(), process("process"), form.text("value")));
+            case SIZE -> resize(form.number("n", 1, ScheduleDraft.PROCESSES));
+            case PARAMETER -> parameter(form.text("name"), form.number("value", -Limits.PARAMETER, Limits.PARAMETER));
+            case COORDINATOR -> coordinator(form.number("number", 0, 100 * ScheduleDraft.ROUNDS), process("process"));
+            case COIN -> coins(draft.offset() + step(0) - 1, process("process"), form.text("value"));
+            case DETACH -> detach(loaded.after(step(0)));
+            case FIELD -> field(start(), process("process"));
+            case ALIVE -> alive(start(), process("process"));
+        };
+    }
+
+    private int step(int least) {
+        return form.number("at", least, draft.rounds().size());
+    }
+
+    private int process(String field) {
+        return form.number(field, 0, n - 1);
+    }
+
+    private int place() {
+        return process("to") * n + process("from");
+    }
+
+    /** How many rounds a preset changes. */
+    private int count() {
+        return form.has("onward") ? draft.rounds().size() - step(1) + 1 : 1;
+    }
+
+    private ScheduleDraft replaced(List<Round> others) {
+        List<Round> rounds = new ArrayList<>(draft.rounds());
+        Collections.copy(rounds.subList(step(1) - 1, rounds.size()), others);
+        return draft.withRounds(rounds);
+    }
+
+    private ScheduleDraft changed(int count, UnaryOperator<Round> change) {
+        return replaced(draft.rounds().subList(step(1) - 1, step(1) - 1 + count).stream()
+                .map(change)
+                .toList());
+    }
+
+    private ScheduleDraft hear(int place) {
+        return changed(1, round -> new Round(hearing(round, place, !round.hears(place)), round.lies()));
+    }
+
+    private static String hearing(Round round, int place, boolean hears) {
+        return new StringBuilder(round.matrix())
+                .replace(place, place + 1, hears ? "1" : "0")
+                .toString();
+    }
+
+    /** An empty text takes the lie back. */
+    private ScheduleDraft lie(int place, String text) {
+        if (!loaded.protocol().isAltered()) {
+            throw new InputException("no assumption of " + loaded.protocol().name()
+                    + " says how messages may be altered; assume a predicate of ValueFaults");
+        }
+        return changed(1, round -> {
+            Map<Integer, String> lies = new HashMap<>(round.lies());
+            lies.remove(place);
+            if (!text.isBlank()) {
+                lies.put(place, ValueText.of(loaded.lie(draft.offset() + step(1) - 1, text)));
+            }
+            return new Round(text.isBlank() ? round.matrix() : hearing(round, place, true), lies);
+        });
+    }
+
+    private ScheduleDraft split(int second) {
+        String matrix = Round.of(n, (p, q) -> (p < second) == (q < second)).matrix();
+        return changed(count(), round -> new Round(matrix, round.lies()));
+    }
+
+    /** Only what it sends to itself stays as it is. */
+    private ScheduleDraft cut(int off) {
+        return changed(
+                count(),
+                round -> new Round(
+                        Round.of(n, (p, q) -> (p == off) == (q == off) && round.hears(p * n + q))
+                                .matrix(),
+                        round.lies()));
+    }
+
+    private ScheduleDraft add(int count) {
+        List<Round> rounds = new ArrayList<>(draft.rounds());
+        rounds.addAll(Collections.nCopies(count, Round.of(n, (p, q) -> true)));
+        return draft.withRounds(rounds);
+    }
+
+    /** The coins of later rounds move with them. */
+    private ScheduleDraft delete(int index) {
+        List<Round> rounds = new ArrayList<>(draft.rounds());
+        rounds.remove(index);
+        int deleted = draft.offset() + index;
+        List<Coin> tosses = draft.coins().stream()
+                .filter(coin -> coin.round() != deleted)
+                .map(coin -> coin.round() < deleted ? coin : new Coin(coin.round() - 1, coin.process(), coin.outcome()))
+                .toList();
+        return draft.withRounds(rounds).withChoices(draft.coordinators(), tosses);
+    }
+
+    /** New processes hear all and are heard by all. The parameters stay if the new group allows them. */
+    private ScheduleDraft resize(int size) {
+        if (draft.start() != null) {
+            throw new InputException("n is fixed in a run that begins in an edited state; open a new run");
+        }
+        Protocol<?> protocol = loaded.protocol();
+        if (protocol.brokenConstraint(size).isPresent()) {
+            protocol = Protocols.make(protocol.type(), new ParameterOption().orSmallest(protocol.type(), size), size);
+        }
+        List<Object> inputs = new ArrayList<>(protocol.someInputs(size));
+        List<Object> kept = new ArrayList<>(inputs);
+        Collections.copy(kept, loaded.setup().inputs().subList(0, Math.min(n, size)));
+        try {
+            protocol.requireGiven(kept);
+            inputs = kept;
+        } catch (IllegalArgumentException e) {
+            // the old inputs do not suit the new group, so all are made up
+        }
+        ScheduleDraft.requireWithinLimits(size, draft.rounds().size());
+        return new ScheduleDraft(
+                draft.protocol(),
+                protocol.parameters(),
+                inputs.stream().map(ValueText::of).toList(),
+                draft.coordinators().stream().map(p -> p % size).toList(),
+                draft.coins().stream().filter(coin -> coin.process() < size).toList(),
+                draft.rounds().stream().map(round -> resized(round, size)).toList(),
+                null);
+    }
+
+    private Round resized(Round round, int size) {
+        Map<Integer, String> lies = new HashMap<>();
+        round.lies().forEach((place, lie) -> {
+            if (place / n < size && place % n < size) {
+                lies.put(place / n * size + place % n, lie);
+            }
+        });
+        return new Round(
+                Round.of(size, (p, q) -> p >= n || q >= n || round.hears(p * n + q))
+                        .matrix(),
+                lies);
+    }
+
+    private ScheduleDraft parameter(String name, int value) {
+        Map<String, Integer> values = new HashMap<>(draft.parameters());
+        values.put(name, value);
+        return draft.withSetup(values, draft.inputs());
+    }
+
+    private ScheduleDraft coordinator(int number, int process) {
+        List<Integer> leaders = new ArrayList<>(draft.coordinators());
+        IntStream.rangeClosed(leaders.size(), number).forEach(turn -> leaders.add(turn % n));
+        return draft.withChoices(with(leaders, number, process), draft.coins());
+    }
+
+    /** @param outcomes a 1 or 0 for each toss of the process in the round */
+    private ScheduleDraft coins(int round, int process, String outcomes) {
+        if (!outcomes.matches("[01]{1,1000}")) {
+            throw new InputException("coins cannot be '" + outcomes + "'; give a 1 or 0 for each toss");
+        }
+        List<Coin> tosses = new ArrayList<>(draft.coins());
+        tosses.removeIf(coin -> coin.round() == round && coin.process() == process);
+        int common = Coins.common(round);
+        boolean startsWithCommon =
+                round >= 0 && loaded.executed().schedule().coins().stream().anyMatch(toss -> toss.round() == common);
+        if (startsWithCommon) {
+            tosses.removeIf(coin -> coin.round() == common);
+            tosses.add(new Coin(common, 0, outcomes.charAt(0) == '1'));
+        }
+        outcomes.chars()
+                .skip(startsWithCommon ? 1 : 0)
+                .forEach(side -> tosses.add(new Coin(round, process, side == '1')));
+        return draft.withChoices(draft.coordinators(), tosses);
+    }
+
+    /** The rest of the run, from the state that it has reached. */
+    private ScheduleDraft detach(Lockstep<?> run) {
+        List<List<Object>> initial =
+                loaded.setup().start().map(Moment::initial).orElseGet(() -> values(loaded.after(0)));
+        Moment moment = new Moment(run.round(), run.now().alive(), initial, values(run));
+        return draft.withRounds(draft.rounds().subList(step(0), draft.rounds().size()))
+                .withStart(LoadedDraft.start(run.protocol(), moment));
+    }
+
+    private static List<List<Object>> values(Lockstep<?> run) {
+        return Arrays.stream(run.values()).map(Arrays::asList).toList();
+    }
+
+    private Start start() {
+        Start start = draft.start();
+        if (start == null) {
+            throw new InputException("this run begins in the initial state; edit its inputs");
+        }
+        return start;
+    }
+
+    private ScheduleDraft field(Start start, int process) {
+        boolean initial = form.has("initial");
+        List<Map<String, String>> states = initial ? start.initial() : start.now();
+        Map<String, String> fields = new HashMap<>(states.get(process));
+        List<String> names = loaded.protocol().fields().names();
+        fields.put(names.get(form.number("field", 0, names.size() - 1)), form.text("value"));
+        states = with(states, process, Map.copyOf(fields));
+        return draft.withStart(new Start(
+                start.round(), start.alive(), initial ? states : start.initial(), initial ? start.now() : states));
+    }
+
+    private ScheduleDraft alive(Start start, int process) {
+        return draft.withStart(new Start(start.round(), start.alive() ^ (1L << process), start.initial(), start.now()));
+    }
+
+    private static <T> List<T> with(List<T> items, int index, T item) {
+        List<T> changed = new ArrayList<>(items);
+        changed.set(index, item);
+        return List.copyOf(changed);
+    }
+}

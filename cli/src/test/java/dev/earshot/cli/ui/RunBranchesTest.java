@@ -1,0 +1,69 @@
+package dev.earshot.cli.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.cli.ui.RunBranches.Branch;
+import dev.earshot.cli.ui.worker.ScheduleDraft;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class RunBranchesTest {
+    private final RunBranches branches = new RunBranches();
+
+    private static ScheduleDraft draft(int input) {
+        return new ScheduleDraft(
+                "A", Map.of(), List.of(Integer.toString(input)), List.of(), List.of(), List.of(), null);
+    }
+
+    @Test
+    void an_edit_after_undo_replaces_what_redo_had() {
+        Branch branch = branches.add("a", draft(0));
+        branch.edit(draft(1));
+        branch.edit(draft(2));
+        branch.edit(draft(2));
+
+        branch.move(-1);
+        assertThat(branch.draft()).isEqualTo(draft(1));
+        branch.move(1);
+        assertThat(branch.draft()).isEqualTo(draft(2));
+        branch.move(-2);
+        branch.edit(draft(3));
+        branch.move(1);
+        assertThat(branch.draft()).isEqualTo(draft(3));
+        branch.move(-1);
+        assertThat(branch.draft()).isEqualTo(draft(0));
+    }
+
+    @Test
+    void the_last_500_edits_can_be_undone() {
+        Branch branch = branches.add("a", draft(0));
+        IntStream.rangeClosed(1, 600).forEach(i -> branch.edit(draft(i)));
+
+        branch.move(-1000);
+
+        assertThat(branch.draft()).isEqualTo(draft(100));
+    }
+
+    @Test
+    void a_run_opens_again_only_if_its_branch_was_edited() {
+        Branch first = branches.open("a", draft(0));
+        assertThat(branches.open("a", draft(0))).isSameAs(first);
+
+        first.edit(draft(1));
+
+        assertThat(branches.open("a", draft(0))).isNotSameAs(first);
+    }
+
+    @Test
+    void no_branch_is_dropped_to_make_room() {
+        IntStream.range(0, 50).forEach(i -> branches.add("a", draft(i)));
+
+        assertThatThrownBy(() -> branches.add("a", draft(0)))
+                .hasMessage("50 branches are open, which is the limit; close one");
+        branches.close(7);
+        assertThat(branches.add("a", draft(0)).id).isEqualTo(51);
+    }
+}

@@ -1,0 +1,117 @@
+package dev.earshot.cli.ui.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.Hoarder;
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.ui.worker.WorkerChannel.Call;
+import dev.earshot.cli.ui.worker.WorkerChannel.Task;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.toy.ToyUniformVoting;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What an edit leaves as it is. */
+class DraftEditorTest {
+    private final TaskDispatcher tasks =
+            new TaskDispatcher(Console.ofProcess(Map.of()), "", step -> {}, activity -> {});
+
+    private ScheduleDraft edited(String created, String... edits) {
+        ScheduleDraft draft = tasks.answer(new Call(Task.CREATE, RequestForm.parse(created), List.of()))
+                .drafts()
+                .get(0);
+        for (String each : edits) {
+            draft = tasks.answer(new Call(Task.EDIT, RequestForm.parse("edit=" + each), List.of(draft)))
+                    .drafts()
+                    .get(0);
+        }
+        return draft;
+    }
+
+    @Test
+    void coins_move_with_their_rounds_when_a_phase_is_deleted() {
+        ScheduleDraft draft = edited(
+                "protocol=BenOr&n=4",
+                "add&count=4",
+                "coin&at=2&process=0&value=1",
+                "coin&at=4&process=1&value=0",
+                "coin&at=6&process=1&value=1",
+                "delete&at=3",
+                "delete&at=3");
+
+        assertThat(draft.coins())
+                .containsExactly(new ScheduleDraft.Coin(1, 0, true), new ScheduleDraft.Coin(3, 1, true));
+    }
+
+    @Test
+    void a_run_with_collections_is_opened_and_edited() {
+        ScheduleDraft draft =
+                edited("protocol=" + Hoarder.class.getName() + "&n=3", "add&count=2", "hear&at=1&from=1&to=0");
+
+        assertThat(draft.inputs()).containsExactly("[0]", "[1]", "[2]");
+        assertThat(draft.rounds().get(0).hears(1)).isFalse();
+    }
+
+    @Test
+    void a_split_keeps_the_lies() {
+        ScheduleDraft draft = edited("protocol=AlteredAte&n=5", "lie&at=1&from=1&to=0&value=9", "split&at=1&process=2");
+
+        assertThat(draft.rounds().get(0).lies()).containsExactly(Map.entry(1, "9"));
+    }
+
+    @Test
+    void a_message_stays_lost_when_its_lie_is_taken_back() {
+        ScheduleDraft draft = edited(
+                "protocol=AlteredAte&n=5",
+                "lie&at=1&from=1&to=0&value=9",
+                "hear&at=1&from=1&to=0",
+                "lie&at=1&from=1&to=0&value=");
+
+        assertThat(draft.rounds().get(0).hears(1)).isFalse();
+    }
+
+    @Test
+    void a_stopped_process_stays_so_when_its_run_is_opened_or_cut_and_goes_on_when_it_is_edited() {
+        Protocol<?> protocol = Protocol.of(ToyUniformVoting.class, Map.of());
+        HeardOfSets alone = HeardOfSets.same(2, PidSet.of(Pid.of(1))).observed(PidSet.of(Pid.of(0)));
+        Schedule kept = new Schedule(
+                protocol.type().getName(), Map.of(), List.of(0, 1), List.of(), List.of(), List.of(alone, alone));
+        LoadedDraft loaded = new LoadedDraft(protocol, LoadedDraft.draft(protocol, kept), step -> {});
+
+        ScheduleDraft cut = new DraftEditor(loaded, RequestForm.parse("edit=end&at=1")).apply();
+        ScheduleDraft edited = new DraftEditor(loaded, RequestForm.parse("edit=hear&at=2&from=1&to=0")).apply();
+
+        assertThat(loaded.executed().steps().get(1).cells().get(0).changed()).isEmpty();
+        assertThat(new LoadedDraft(protocol, cut, step -> {}).schedule(1)).isEqualTo(kept.first(1));
+        assertThat(new LoadedDraft(protocol, edited, step -> {})
+                        .executed()
+                        .steps()
+                        .get(1)
+                        .cells()
+                        .get(0)
+                        .changed())
+                .isNotEmpty();
+    }
+
+    @Test
+    void a_kept_run_keeps_generic_values_that_are_no_integers() {
+        Protocol<?> protocol = Protocol.of(ToyUniformVoting.class, Map.of());
+        for (List<Object> inputs : List.<List<Object>>of(List.of("1", "-"), List.of(true, false))) {
+            Schedule kept = new Schedule(
+                    protocol.type().getName(),
+                    Map.of(),
+                    inputs,
+                    List.of(),
+                    List.of(),
+                    List.of(HeardOfSets.complete(2)));
+
+            assertThat(new LoadedDraft(protocol, LoadedDraft.draft(protocol, kept), step -> {}).schedule(1))
+                    .isEqualTo(kept);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.earshot.experiments;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The defaults that earlier releases had. A study that was stored with one keeps it. */
+@NullMarked
+public final class LegacyDefaults {
+    /** The keys whose default has changed, each with its former one. */
+    public static final List<Map.Entry<Key, String>> ALL = List.of(
+            Map.entry(Key.TIMEOUT, "backoff(100ms, factor 2, cap 2s)"),
+            Map.entry(Key.CATCH_UP, "first"),
+            Map.entry(Key.RULES, Key.RULES.ifUnnamed()));
+
+    private LegacyDefaults() {}
+
+    /** The value for seeds: a file that leaves a key out keeps its seeds, and so is paired with its earlier runs. */
+    static String inSeed(Key key, String value) {
+        return ALL.stream()
+                .filter(it -> it.getKey() == key && value.equals(key.byDefault()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(value);
+    }
+
+    /** The entries, with these values for the keys that they do not name. */
+    public static List<SettingLine> under(List<Map.Entry<Key, String>> defaults, List<SettingLine> entries) {
+        return Stream.concat(
+                        defaults.stream()
+                                .map(it -> SettingLine.of("", it.getKey().word(), List.of(it.getValue()))),
+                        entries.stream())
+                .toList();
+    }
+}

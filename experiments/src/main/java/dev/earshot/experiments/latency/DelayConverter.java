@@ -1,0 +1,114 @@
+package dev.earshot.experiments.latency;
+
+import dev.earshot.experiments.latency.DelayFileOptions.Direction;
+import dev.earshot.experiments.table.CellNumberParser;
+import dev.earshot.runtime.notation.QuantityNormaliser;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the cells of one file into one-way delays in nanoseconds, and keeps their range. */
+final class DelayConverter {
+    private static final Pattern ROUND_TRIP = Pattern.compile("(?i)(?<![a-z])(s?rtts?|round.?trips?|ping)(?![a-z])");
+
+    private final CellNumberParser numbers;
+    private final @Nullable DelayUnit given;
+    private final boolean halved;
+    private final boolean suggestsRoundTrips;
+    private final LongSummaryStatistics range = new LongSummaryStatistics();
+    /** The nanoseconds of a 1 without a unit; NaN if nothing says it. */
+    private final double bare;
+
+    /**
+     * For cells under a header.
+     *
+     * @param stated the symbol of the unit that the header or the title states
+     * @param heading the text of both
+     * @param usual what the numbers are unless an option says it
+     */
+    DelayConverter(
+            DelayFileOptions options,
+            CellNumberParser numbers,
+            Optional<String> stated,
+            String heading,
+            Direction usual) {
+        this.numbers = numbers;
+        this.given = options.unit().orElse(null);
+        this.halved = options.direction().orElse(usual) == Direction.ROUND_TRIP;
+        this.suggestsRoundTrips = options.direction().isEmpty()
+                && (given == null || !given.isScaled())
+                && ROUND_TRIP.matcher(heading).find();
+        if (given != null
+                && !options.isUnitForced()
+                && !stated.orElse(given.symbol()).equals(given.symbol())) {
+            throw new IllegalArgumentException("the header of " + options.file() + " says " + stated.orElseThrow()
+                    + ", but the unit given is " + given + "; write " + stated.orElseThrow() + ", or 'unit " + given
+                    + "' to overrule the header");
+        }
+        this.bare = given != null
+                ? given.nanos()
+                : stated.map(symbol -> (double) QuantityNormaliser.nanos(symbol))
+                        .orElse(Double.NaN);
+    }
+
+    /**
+     * The delay in a cell.
+     *
+     * @throws IllegalArgumentException if it is none; the message names the line
+     */
+    long nanos(String cell, String file, long line) {
+        try {
+            CellNumberParser.Quantity quantity = numbers.parse(cell);
+            double nanos = quantity.value() * unit(quantity.unit(), cell);
+            if (!(nanos >= 0 && nanos <= 1e15)) {
+                throw new IllegalArgumentException("'" + cell + "' is no delay, from 0 to a million seconds");
+            }
+            long rounded = Math.round(halved ? nanos / 2 : nanos);
+            range.accept(rounded);
+            return rounded;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(file + ":" + line + ": " + e.getMessage(), e);
+        }
+    }
+
+    private double unit(String own, String cell) {
+        if (own.isEmpty()) {
+            if (Double.isNaN(bare)) {
+                throw new IllegalArgumentException("'" + cell + "' has no unit; give one after the file, such as ms");
+            }
+            return bare;
+        } else if (given == null || !given.isScaled()) {
+            return QuantityNormaliser.nanos(own);
+        } else if (given.symbol().equals(own)) {
+            return bare;
+        }
+        throw new IllegalArgumentException("'" + cell + "' has a unit of its own, so " + given
+                + " cannot be applied; leave it out, and add the option 'round trip' to halve the delays");
+    }
+
+    /** The direction and the range of the delays so far, as in {@code one way, 0.4 to 161 ms}. */
+    String summary() {
+        String direction = halved ? "round trips halved to one way" : "one way";
+        if (range.getCount() == 0) {
+            return direction;
+        }
+        String least = millis(range.getMin());
+        String most = millis(range.getMax());
+        return direction + ", " + (least.equals(most) ? "" : least + " to ") + most + " ms";
+    }
+
+    /** What ends the summary if the header speaks of round trips and the delays are not halved. */
+    String hint() {
+        return suggestsRoundTrips && !halved ? "; if these are round trips, add the option 'round trip'" : "";
+    }
+
+    private static String millis(long nanos) {
+        return BigDecimal.valueOf(nanos, 6)
+                .round(new MathContext(6))
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+}

@@ -1,0 +1,258 @@
+package dev.earshot.experiments.latency;
+
+import dev.earshot.experiments.table.CellSeparator;
+import dev.earshot.experiments.table.DecimalMark;
+import dev.earshot.experiments.table.SeparatorSniffer;
+import dev.earshot.experiments.table.TableReader;
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.text.TextFile;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The arguments of {@code measured(…)} or {@code matrix(…)}: a file, and options in any order. */
+final class DelayFileOptions {
+    private static final Pattern QUOTED_FILE = Pattern.compile("([\"'])(.+?)\\1\\s*(?:,(.*))?");
+    private static final Pattern DIRECTION = Pattern.compile("(?i)(round[ -]?trips?|rtt)|one[ -]?way");
+    private static final Pattern LABELLED = Pattern.compile("([A-Za-z]+)[\\s=:]+(.+)");
+
+    /** Whether the numbers are the times of one message, or of a message and its answer. */
+    enum Direction {
+        ONE_WAY,
+        ROUND_TRIP
+    }
+
+    private enum Start {
+        FIRST,
+        RANDOM
+    }
+
+    private enum Name {
+        BARE_UNIT("ms", true, true),
+        DIRECTION("round trip, one way", true, true),
+        UNIT("unit ms", true, true),
+        COLUMN("column NAME", true, true),
+        WEIGHTS("weights NAME", true, false),
+        METRIC("metric NAME", true, true),
+        HOST("host NAME", true, false),
+        PLACES("places NAMES", false, true),
+        SIGMA("sigma 0.3", false, true),
+        SIZE("size 3", false, true),
+        SEPARATOR("separator comma", true, true),
+        DECIMAL("decimal comma", true, true),
+        SKIP("skip 2", true, true),
+        START("start random", false, false);
+
+        private final String example;
+        private final boolean ofList;
+        private final boolean ofMatrix;
+
+        Name(String example, boolean ofList, boolean ofMatrix) {
+            this.example = example;
+            this.ofList = ofList;
+            this.ofMatrix = ofMatrix;
+        }
+
+        String word() {
+            return example.split(" ", 2)[0];
+        }
+    }
+
+    private final boolean matrix;
+    private final boolean trace;
+    private final String file;
+    private final Map<Name, String> values = new EnumMap<>(Name.class);
+
+    /** Whether to repeat the misreadings of 0.5.0, on which its stored runs rest. */
+    final boolean former;
+
+    private DelayFileOptions(String form, String file, boolean former) {
+        this.former = former;
+        this.matrix = form.equals("matrix");
+        this.trace = form.equals("trace");
+        this.file = file;
+    }
+
+    static DelayFileOptions of(String text, boolean former) {
+        NamedValues call = NamedValues.of(text);
+        Matcher quoted = QUOTED_FILE.matcher(
+                text.substring(text.indexOf('(') + 1, text.lastIndexOf(')')).strip());
+        boolean isQuoted = quoted.matches();
+        DelayFileOptions options = new DelayFileOptions(
+                call.name(), isQuoted ? quoted.group(2) : call.values().get(0), former);
+        List<String> rest = new ArrayList<>();
+        if (!isQuoted) {
+            rest.addAll(call.values().subList(1, call.values().size()));
+        } else if (quoted.group(3) != null) {
+            rest.addAll(List.of(quoted.group(3).split(",", -1)));
+        }
+        // the two halves of 0,5ms or sigma 0,3
+        for (int i = rest.size() - 2; i >= 0; i--) {
+            if (rest.get(i).strip().matches("(sigma |unit )?[0-9]+")
+                    && rest.get(i + 1).matches("[0-9]+ ?\\p{L}*")) {
+                rest.set(i, rest.get(i) + "," + rest.remove(i + 1));
+            }
+        }
+        boolean inPlaces = false;
+        for (String value : rest) {
+            inPlaces = options.add(value.strip(), inPlaces);
+        }
+        return options;
+    }
+
+    /** Returns whether a further name of a place may follow. */
+    private boolean add(String value, boolean inPlaces) {
+        Matcher labelled = LABELLED.matcher(value);
+        Optional<Name> label = names().stream()
+                .filter(name -> name != Name.BARE_UNIT && name != Name.DIRECTION)
+                .filter(name -> labelled.matches() && name.word().equals(labelled.group(1)))
+                .findFirst();
+        if (DIRECTION.matcher(value).matches()) {
+            put(Name.DIRECTION, value);
+        } else if (label.isPresent()) {
+            put(label.get(), labelled.group(2).strip());
+            return label.get() == Name.PLACES;
+        } else if (DelayUnit.of(value).isPresent() && !(inPlaces && values.containsKey(Name.BARE_UNIT))) {
+            put(Name.BARE_UNIT, value);
+        } else if (inPlaces) {
+            values.merge(Name.PLACES, value, (before, next) -> before + ", " + next);
+            return true;
+        } else if (matrix && values.size() == 1 && values.containsKey(Name.BARE_UNIT) && value.matches("[-+.0-9eE]+")) {
+            put(Name.SIGMA, value);
+        } else {
+            throw new IllegalArgumentException("'" + value + "' is neither a unit, such as ms or 500us, nor an option"
+                    + Nearest.question(
+                            value.split(" ", 2)[0],
+                            names().stream().skip(2).map(Name::word).toList())
+                    + "; the options are "
+                    + names().stream().skip(1).map(name -> name.example).collect(Collectors.joining(", ")));
+        }
+        return false;
+    }
+
+    private List<Name> names() {
+        return Arrays.stream(Name.values())
+                .filter(name -> matrix ? name.ofMatrix : name.ofList || (trace && name == Name.START))
+                .toList();
+    }
+
+    private void put(Name name, String value) {
+        String before = values.put(name, value);
+        if (before != null || (values.containsKey(Name.UNIT) && values.containsKey(Name.BARE_UNIT))) {
+            throw new IllegalArgumentException("'" + value + "' sets what another option has set; give one of them");
+        }
+    }
+
+    private Optional<String> get(Name name) {
+        return Optional.ofNullable(values.get(name));
+    }
+
+    private Optional<String> unquoted(Name name) {
+        return get(name).map(value -> value.replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    }
+
+    boolean isMatrix() {
+        return matrix;
+    }
+
+    boolean isTrace() {
+        return trace;
+    }
+
+    boolean startsAtRandom() {
+        return oneOf(get(Name.START).orElse("first"), List.of(Start.values())) == Start.RANDOM;
+    }
+
+    boolean isSeparatorGiven() {
+        return values.containsKey(Name.SEPARATOR);
+    }
+
+    String file() {
+        return file;
+    }
+
+    Optional<DelayUnit> unit() {
+        return get(Name.BARE_UNIT)
+                .or(() -> get(Name.UNIT))
+                .map(text -> DelayUnit.of(text)
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("'" + text + "' is not a unit, such as ms or 500us")));
+    }
+
+    /** Whether the unit holds whatever the header says. */
+    boolean isUnitForced() {
+        return values.containsKey(Name.UNIT);
+    }
+
+    Optional<Direction> direction() {
+        return get(Name.DIRECTION)
+                .map(text ->
+                        text.toLowerCase(Locale.ROOT).startsWith("one") ? Direction.ONE_WAY : Direction.ROUND_TRIP);
+    }
+
+    Optional<String> column() {
+        return unquoted(Name.COLUMN);
+    }
+
+    Optional<String> weights() {
+        return unquoted(Name.WEIGHTS);
+    }
+
+    Optional<String> metric() {
+        return unquoted(Name.METRIC);
+    }
+
+    Optional<String> host() {
+        return unquoted(Name.HOST);
+    }
+
+    Optional<String> places() {
+        return get(Name.PLACES);
+    }
+
+    double sigma() {
+        return get(Name.SIGMA).map(NamedValues::number).orElse(0.0);
+    }
+
+    Optional<Integer> size() {
+        return get(Name.SIZE).map(text -> NamedValues.count(text, 1));
+    }
+
+    Optional<Integer> skip() {
+        return get(Name.SKIP).map(text -> NamedValues.count(text, 0));
+    }
+
+    DecimalMark decimalMark() {
+        return get(Name.DECIMAL)
+                .map(word -> oneOf(word, List.of(DecimalMark.POINT, DecimalMark.COMMA)))
+                .orElse(DecimalMark.DETECT);
+    }
+
+    /** The table in the file with these first lines. */
+    TableReader table(TextFile text, List<String> head) {
+        CellSeparator separator = get(Name.SEPARATOR)
+                .map(word -> oneOf(word, List.of(CellSeparator.values())))
+                .orElseGet(() -> {
+                    SeparatorSniffer sniffer = new SeparatorSniffer(file, head, decimalMark());
+                    return matrix || column().filter("2"::equals).isPresent() ? sniffer.ofColumns() : sniffer.ofList();
+                });
+        return new TableReader(text, skip().orElse(0), separator);
+    }
+
+    private static <E extends Enum<E>> E oneOf(String word, List<E> all) {
+        List<String> words =
+                all.stream().map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+        if (!words.contains(word)) {
+            throw new IllegalArgumentException("'" + word + "' is none of " + String.join(", ", words));
+        }
+        return all.get(words.indexOf(word));
+    }
+}

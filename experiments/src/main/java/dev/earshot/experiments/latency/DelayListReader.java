@@ -1,0 +1,216 @@
+package dev.earshot.experiments.latency;
+
+import dev.earshot.experiments.latency.DelayFileOptions.Direction;
+import dev.earshot.experiments.table.CellNumberParser;
+import dev.earshot.experiments.table.CellSeparator;
+import dev.earshot.experiments.table.TableReader;
+import dev.earshot.experiments.table.TableRow;
+import dev.earshot.runtime.text.TextFile;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Reads a table with a delay in each row; rows are equally likely unless they have weights or are percentiles. */
+final class DelayListReader {
+    static final Pattern STATISTIC =
+            Pattern.compile("(?i)(grand |\\w+_)?(total|sum|mean|average|avg|median|min|max|std|stddev"
+                    + "|count|m[ií]nim(um|o)|m[aá]xim(um|o)|summe|gesamt|mittelwert|durchschnitt|moyenne):?");
+
+    private final ColumnLayout columns;
+    private final TableReader table;
+    private final int column;
+    private final DelayConverter scale;
+    private final DelayFileOptions options;
+    private final boolean isColumnGiven;
+    private final MetricRowFilter metrics;
+    private long missing;
+
+    private DelayListReader(ColumnLayout columns, int column, DelayFileOptions options) {
+        this.columns = columns;
+        this.table = columns.table();
+        this.column = column;
+        this.options = options;
+        this.scale = scale(columns, column, options);
+        this.metrics = new MetricRowFilter(columns, column, options);
+        this.isColumnGiven = options.column().isPresent();
+    }
+
+    static DelayFile.Reading read(TextFile file, List<String> head, DelayFileOptions options) {
+        Optional<DelayFile.Reading> spectrum = PercentileTableReader.ofHdrHistogram(file, head, options);
+        if (spectrum.isPresent()) {
+            return ofPercentiles(spectrum.get(), options);
+        }
+        ColumnLayout columns = new ColumnLayout(options.table(file, head), options);
+        return PercentileTableReader.of(columns, options)
+                .map(reading -> ofPercentiles(reading, options))
+                .orElseGet(() -> read(columns, options));
+    }
+
+    private static DelayFile.Reading ofPercentiles(DelayFile.Reading reading, DelayFileOptions options) {
+        if (options.metric().isPresent()) {
+            throw new IllegalArgumentException(
+                    options.file() + " has percentiles, which the option 'metric' cannot choose");
+        }
+        return reading;
+    }
+
+    /** The scale of a column, with the unit that its name or the title states. */
+    static DelayConverter scale(ColumnLayout columns, int column, DelayFileOptions options) {
+        String name = columns.name(column);
+        return new DelayConverter(
+                options,
+                columns.numbers(column),
+                DelayUnit.inColumnName(name).or(() -> DelayUnit.inTitle(columns.title())),
+                LabelMatcher.words(name),
+                Direction.ONE_WAY);
+    }
+
+    private static DelayFile.Reading read(ColumnLayout columns, DelayFileOptions options) {
+        DelayColumnChooser choice = new DelayColumnChooser(columns);
+        Optional<Integer> weights = options.weights().map(columns::find);
+        int column = options.column()
+                .map(columns::find)
+                .orElseGet(() -> choice.among(columns.numeric().stream()
+                        .filter(other -> !weights.equals(Optional.of(other)))
+                        .toList()));
+        if (weights.isEmpty() && options.column().isEmpty()) {
+            if (IntStream.range(0, Math.max(2, column))
+                    .anyMatch(other -> PercentileTableReader.mayLabel(columns, other))) {
+                throw new IllegalArgumentException(options.file()
+                        + " may be a table of percentiles; give their column the header 'percentile', or add the option 'column "
+                        + columns.label(column) + "' to take all rows as equally likely");
+            }
+            choice.weights(column).ifPresent(found -> {
+                throw new IllegalArgumentException(options.file() + " may be a histogram; add the option 'weights "
+                        + columns.label(found) + "', or 'column " + columns.label(column)
+                        + "' to take all rows as equally likely");
+            });
+        }
+        DelayListReader reader = new DelayListReader(columns, column, options);
+        return weights.map(reader::weighted).orElseGet(reader::uniform);
+    }
+
+    private DelayFile.Reading uniform() {
+        DelaySamples samples =
+                new DelaySamples(table.file().name(), table.file().lines());
+        SummaryRowDetector footer = new SummaryRowDetector(columns, column);
+        forEachDelay(row -> {
+            long nanos = nanos(row);
+            samples.add(nanos);
+            footer.add(row, nanos);
+        });
+        if (!isColumnGiven) {
+            footer.requireNone();
+        }
+        return new DelayFile.Reading(samples.links(options), summary(samples.count(), ""));
+    }
+
+    private DelayFile.Reading weighted(int weights) {
+        CellNumberParser numbers = columns.numbers(weights);
+        WeightedDelays weighted = new WeightedDelays(options);
+        forEachDelay(row -> {
+            long nanos = nanos(row);
+            try {
+                weighted.add(nanos, numbers.parse(row.cell(weights)).value());
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(table.where(row) + ": " + e.getMessage(), e);
+            }
+        });
+        return new DelayFile.Reading(
+                weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)));
+    }
+
+    private long nanos(TableRow row) {
+        return scale.nanos(metrics.delay(row), table.file().name(), row.line());
+    }
+
+    private void forEachDelay(Consumer<TableRow> action) {
+        long first = columns.body().get(0).line();
+        int width = isColumnGiven || !columns.names().isEmpty() ? columns.width() : narrowest();
+        int allowed = columns.names().size() > 1 ? columns.names().size() : width;
+        table.forEachWhile(row -> {
+            if (row.line() >= first && !row.isComment() && !isRepeatedHeader(row) && metrics.admits(row)) {
+                check(row, allowed);
+                if (CellNumberParser.isMissing(row.cell(column))) {
+                    missing++;
+                } else {
+                    action.accept(row);
+                }
+            }
+            return true;
+        });
+        metrics.requireOne();
+    }
+
+    /** Without a header, commas or blanks within numbers show as rows that are wider than others. */
+    private int narrowest() {
+        return table.separator() == CellSeparator.COMMA || table.separator() == CellSeparator.BLANKS
+                ? columns.body().stream()
+                        .filter(row -> CellNumberParser.isNumber(row.cell(column)))
+                        .filter(row -> table.separator() == CellSeparator.BLANKS || isWhole(row.cell(column)))
+                        .mapToInt(TableRow::width)
+                        .min()
+                        .orElse(columns.width())
+                : columns.width();
+    }
+
+    private boolean isWhole(String cell) {
+        return !cell.contains(".") || columns.cells(column).stream().anyMatch(other -> !other.contains("."));
+    }
+
+    private boolean isRepeatedHeader(TableRow row) {
+        return row.cells().equals(columns.names()) && CellNumberParser.isText(row.cell(column));
+    }
+
+    private void check(TableRow row, int allowed) {
+        if (row.width() > allowed
+                && CellNumberParser.isNumber(row.cell(allowed))
+                && (table.separator() == CellSeparator.BLANKS
+                        || (table.separator() == CellSeparator.COMMA && splitsNumber(row)))) {
+            throw new IllegalArgumentException(
+                    table.where(row) + " has " + row.width() + " cells where the table has " + allowed
+                            + "; put a number with a comma in quotes, or add the option 'decimal comma' or 'column N'");
+        }
+        for (int i = 0; i < column && i < row.width(); i++) {
+            String cell = row.cell(i);
+            if (cell.length() >= 3
+                    && Character.isLetter(cell.charAt(0))
+                    && (isStatistic(cell, i) || (i == 0 && hasWordForNumber(row)))) {
+                throw new IllegalArgumentException(
+                        table.where(row) + ": '" + cell + "' is a statistic and no measurement; remove the row");
+            }
+        }
+    }
+
+    /** A name that all rows have, such as rtt_avg, is that of a series. */
+    private boolean isStatistic(String cell, int at) {
+        List<TableRow> body = columns.body();
+        return !(body.size() > 1
+                        && cell.equals(body.get(0).cell(at))
+                        && cell.equals(body.get(1).cell(at)))
+                && STATISTIC.matcher(cell).matches();
+    }
+
+    /** Whether the row has a delay, and a word where the others have their number. */
+    private boolean hasWordForNumber(TableRow row) {
+        return columns.numeric().contains(0)
+                && CellNumberParser.isText(row.cell(0))
+                && CellNumberParser.isNumber(row.cell(column));
+    }
+
+    /** Whether a comma within a number can have moved or cut the delay. */
+    private boolean splitsNumber(TableRow row) {
+        return column > 0 || !row.cell(0).contains(".");
+    }
+
+    private String summary(int count, String weighting) {
+        boolean named = columns.width() > 1 || !columns.names().isEmpty();
+        return LabelMatcher.count(count, "delay") + (named ? " in column " + columns.label(column) : "") + weighting
+                + ", "
+                + scale.summary()
+                + (missing == 0 ? "" : "; " + LabelMatcher.count(missing, "row") + " without a value left out")
+                + metrics.remark() + scale.hint();
+    }
+}

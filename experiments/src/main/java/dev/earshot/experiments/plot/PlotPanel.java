@@ -1,0 +1,267 @@
+package dev.earshot.experiments.plot;
+
+import dev.earshot.experiments.plot.Plot.Point;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A few lines of a plot with their axes and legend, laid out from the top down so that every text has room.
+ *
+ * @param name what its lines have in common; may be empty
+ */
+@NullMarked
+record PlotPanel(Frame frame, String name, List<Series> series) {
+    /** From the palette of M. Okabe and K. Ito, "Color universal design", 2008. */
+    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#000000", "#009e73", "#cc79a7");
+
+    private static final List<String> DASHES = List.of("", "7 3", "2 3", "9 3 2 3", "12 4");
+    private static final String INK = "fill=\"#1d2126\"";
+    private static final String GREY = "fill=\"#4a5158\"";
+    private static final int HEIGHT = 260;
+    private static final int MARKER_DISTANCE = 60;
+
+    /** The room for the sample of a line in the legend. */
+    private static final int SAMPLE = 32;
+
+    /** Categories that need more lines than this are written upwards. */
+    private static final int MAX_CATEGORY_LINES = 5;
+
+    /** The most lines in one. */
+    static final int MAX_SERIES = COLOURS.size();
+
+    /** A line with its name. */
+    record Series(String name, List<Point> points) {}
+
+    /**
+     * What the panels of a plot share.
+     *
+     * @param y its pixels are set by each panel
+     * @param categories what the numbers 0, 1, … of x stand for; empty if they stand for themselves
+     */
+    record Frame(Axis x, Axis y, String xLabel, String yLabel, List<String> categories, boolean steps) {
+        double width() {
+            return x.last() - x.first();
+        }
+    }
+
+    /** Draws it below this height, and gives the height at which it ends. */
+    double draw(Svg svg, double start) {
+        double top = start;
+        for (String line : TextWidths.wrap(name, TextWidths.SIZE * TextWidths.BOLD, frame.width())) {
+            top += TextWidths.LINE;
+            svg.text(frame.x().first(), top, "start", "font-weight=\"600\" " + INK, line);
+        }
+        if (series.stream().flatMap(one -> one.points().stream()).anyMatch(point -> Double.isInfinite(point.y()))) {
+            top += TextWidths.LINE;
+            svg.text(frame.x().last(), top, "end", GREY, "\u00d7 undecided");
+        }
+        top += 10;
+        Axis y = new Axis(
+                frame.y().low(), frame.y().high(), top + HEIGHT, top, frame.y().logarithmic());
+        grid(svg, y);
+        double bottom = frame.categories().isEmpty() ? ticks(svg, y) : categories(svg, y.first());
+        for (String line : TextWidths.wrap(label(frame.xLabel(), frame.x()), TextWidths.SIZE, frame.width())) {
+            bottom += TextWidths.LINE + 2;
+            svg.text(frame.x().first() + frame.width() / 2, bottom, "middle", GREY, line);
+        }
+        for (int i = 0; i < series.size(); i++) {
+            draw(svg, series.get(i), i, y);
+        }
+        return legend(svg, bottom + 4) + 12;
+    }
+
+    private static String label(String text, Axis axis) {
+        return text + (axis.logarithmic() ? " (log)" : "");
+    }
+
+    /** The room left of the axis, for its label and its ticks. */
+    static double margin(String yLabel, Axis y) {
+        double ticks = y.ticks().stream()
+                .mapToDouble(tick -> TextWidths.width(y.label(tick), TextWidths.SIZE))
+                .max()
+                .orElse(0);
+        return Math.max(
+                68, TextWidths.wrap(label(yLabel, y), TextWidths.SIZE, HEIGHT).size() * TextWidths.LINE + ticks + 18);
+    }
+
+    private void grid(Svg svg, Axis y) {
+        Axis x = frame.x();
+        for (double tick : y.ticks()) {
+            svg.line(x.first(), y.at(tick), x.last(), y.at(tick), "stroke=\"#e3e5e8\"");
+            svg.text(x.first() - 7, y.at(tick) + 4, "end", GREY, y.label(tick));
+        }
+        svg.line(x.first(), y.first(), x.last(), y.first(), "stroke=\"#4a5158\"");
+        svg.line(x.first(), y.last(), x.first(), y.first(), "stroke=\"#4a5158\"");
+        double at = 16;
+        for (String line : TextWidths.wrap(label(frame.yLabel(), y), TextWidths.SIZE, HEIGHT)) {
+            upwards(svg, at, y.last() + HEIGHT / 2.0, "middle", line);
+            at += TextWidths.LINE;
+        }
+    }
+
+    private static void upwards(Svg svg, double x, double y, String anchor, String text) {
+        svg.text(x, y, anchor, GREY + " transform=\"rotate(-90 " + Svg.number(x) + " " + Svg.number(y) + ")\"", text);
+    }
+
+    private double ticks(Svg svg, Axis y) {
+        Axis x = frame.x();
+        for (double tick : x.ticks()) {
+            String label = x.label(tick);
+            double last = x.last() + Plot.RIGHT - TextWidths.width(label, TextWidths.SIZE) / 2;
+            svg.line(x.at(tick), y.last(), x.at(tick), y.first(), "stroke=\"#e3e5e8\"");
+            svg.text(Math.min(last, x.at(tick)), y.first() + 16, "middle", GREY, label);
+        }
+        return y.first() + 16;
+    }
+
+    /** Each name is wrapped within its column. If that breaks words or takes many lines, all are written upwards. */
+    private double categories(Svg svg, double axis) {
+        List<String> names = frame.categories();
+        double column = frame.width() / names.size() - 6;
+        boolean across = names.stream()
+                .allMatch(one -> TextWidths.wrap(one, TextWidths.SIZE, column).size() <= MAX_CATEGORY_LINES
+                        && Stream.of(one.split(" ", -1))
+                                .allMatch(word -> TextWidths.width(word, TextWidths.SIZE) <= column));
+        double bottom = axis;
+        for (int i = 0; i < names.size(); i++) {
+            double x = frame.x().at(i);
+            List<String> lines =
+                    across ? TextWidths.wrap(names.get(i), TextWidths.SIZE, column) : upright(names.get(i), column);
+            for (int k = 0; k < lines.size(); k++) {
+                if (across) {
+                    svg.text(x, axis + 16 + k * TextWidths.LINE, "middle", GREY, lines.get(k));
+                    bottom = Math.max(bottom, axis + 16 + k * TextWidths.LINE);
+                } else {
+                    upwards(
+                            svg,
+                            x + 4 + (k - (lines.size() - 1) / 2.0) * TextWidths.LINE,
+                            axis + 8,
+                            "end",
+                            lines.get(k));
+                    bottom = Math.max(bottom, axis + 8 + TextWidths.width(lines.get(k), TextWidths.SIZE));
+                }
+            }
+        }
+        return bottom;
+    }
+
+    /** Short lines, as many as fit side by side in the column. */
+    private static List<String> upright(String name, double column) {
+        List<String> lines = new ArrayList<>();
+        for (double length = 140;
+                lines.isEmpty() || lines.size() > Math.max(1, column / TextWidths.LINE);
+                length *= 1.25) {
+            lines = name.isBlank() ? List.of("") : TextWidths.wrap(name, TextWidths.SIZE, length);
+        }
+        return lines;
+    }
+
+    private double legend(Svg svg, double start) {
+        double left = frame.x().first();
+        double bottom = start;
+        double row = start;
+        double at = Double.POSITIVE_INFINITY;
+        for (int i = 0;
+                i < series.size()
+                        && !(series.size() == 1 && series.get(0).name().isEmpty());
+                i++) {
+            double width = SAMPLE + TextWidths.width(series.get(i).name(), TextWidths.SIZE);
+            if (at + width > frame.x().last()) {
+                row = bottom + TextWidths.LINE + 3;
+                at = left;
+            }
+            if (frame.categories().isEmpty()) {
+                svg.line(at, row - 4, at + 26, row - 4, stroke(i));
+            }
+            marker(svg, at + 13, row - 4, i);
+            List<String> lines = TextWidths.wrap(series.get(i).name(), TextWidths.SIZE, frame.width() - SAMPLE);
+            for (int k = 0; k < lines.size(); k++) {
+                svg.text(at + SAMPLE, row + k * TextWidths.LINE, "start", INK, lines.get(k));
+            }
+            bottom = row + Math.max(0, lines.size() - 1) * TextWidths.LINE;
+            at += width + 18;
+        }
+        return bottom;
+    }
+
+    private void draw(Svg svg, Series one, int index, Axis y) {
+        // bars of different lines beside each other
+        double apart = frame.categories().isEmpty()
+                ? 2.5
+                : Math.min(12, frame.width() / frame.categories().size() / (series.size() + 1));
+        double shift = frame.steps() ? 0 : (index - (series.size() - 1) / 2.0) * apart;
+        // a curve has a marker now and then, which tells it from the others in grey
+        double nextMarker = frame.x().first() + MARKER_DISTANCE * (index + 0.5) / series.size();
+        StringBuilder path = new StringBuilder();
+        boolean broken = true;
+        for (Point point : one.points()) {
+            double px = frame.x().at(point.x()) + shift;
+            if (Double.isInfinite(point.y())) {
+                cross(svg, px, y.last(), index);
+                broken = true;
+                continue;
+            }
+            double py = y.at(point.y());
+            if (broken || !frame.categories().isEmpty()) {
+                path.append("M");
+            } else if (frame.steps()) {
+                path.append("H").append(Svg.number(px)).append("L");
+            } else {
+                path.append("L");
+            }
+            path.append(Svg.number(px)).append(' ').append(Svg.number(py));
+            broken = false;
+            if (!frame.steps() || px >= nextMarker) {
+                nextMarker = px + MARKER_DISTANCE;
+                bar(svg, point, px, index, y);
+                marker(svg, px, py, index);
+            }
+        }
+        svg.path(path.toString(), "fill=\"none\" " + stroke(index));
+    }
+
+    private static void cross(Svg svg, double px, double top, int index) {
+        svg.path(
+                "M" + Svg.number(px - 4) + " " + Svg.number(top - 4) + "l8 8m0 -8l-8 8",
+                "fill=\"none\" " + stroke(index));
+    }
+
+    private static void bar(Svg svg, Point point, double px, int index, Axis y) {
+        if (point.low() == point.high()) {
+            return;
+        }
+        double from = y.at(Double.isFinite(point.low()) ? Math.max(y.low(), point.low()) : y.low());
+        double to = y.at(Double.isFinite(point.high()) ? Math.min(y.high(), point.high()) : y.high());
+        String style = "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.2\"";
+        svg.line(px, from, px, to, style);
+        if (Double.isFinite(point.low())) {
+            svg.line(px - 3, from, px + 3, from, style);
+        }
+        if (Double.isFinite(point.high())) {
+            svg.line(px - 3, to, px + 3, to, style);
+        }
+    }
+
+    private static String stroke(int index) {
+        String dash = DASHES.get(index);
+        return "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.8\""
+                + (dash.isEmpty() ? "" : " stroke-dasharray=\"" + dash + "\"");
+    }
+
+    /** Shapes and fillings differ too, for print in grey and for colour-blind readers. */
+    private static void marker(Svg svg, double x, double y, int index) {
+        String shape = switch (index) {
+            case 0 -> "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0";
+            case 1 -> "m-3.2 -3.2h6.4v6.4h-6.4z";
+            case 2 -> "m0 -4.2l4 7h-8z";
+            case 4 -> "m0 4.2l4 -7h-8z";
+            default -> "m0 -4.4l4.4 4.4l-4.4 4.4l-4.4 -4.4z";
+        };
+        svg.path(
+                "M" + Svg.number(x) + " " + Svg.number(y) + shape,
+                "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.3\" fill=\""
+                        + (index % 2 == 0 ? COLOURS.get(index) : "#ffffff") + "\"");
+    }
+}

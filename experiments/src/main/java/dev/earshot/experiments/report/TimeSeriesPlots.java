@@ -1,0 +1,57 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.plot.Plot;
+import dev.earshot.experiments.plot.Plot.Point;
+import dev.earshot.experiments.run.TimeSeries;
+import dev.earshot.experiments.run.TimeSeries.Sum;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/** Latency, throughput and the timeout over the time of a run, with a line for each setting that has a duration. */
+@NullMarked
+final class TimeSeriesPlots {
+    private TimeSeriesPlots() {}
+
+    /** The plots, by the names of their files without endings. */
+    static Map<String, Plot> of(Summary summary) {
+        Plot latency = plot("Mean latency, by the time of the proposal", "ms").logarithmicY();
+        Plot throughput = plot("Throughput over time", "decisions/s");
+        Plot timeout = plot("Mean timeout that rounds were given", "ms").logarithmicY();
+        for (SettingSummary setting : summary.settings()) {
+            List<TimeSeries> runs = setting.runs().stream()
+                    .flatMap(run -> run.measured().series().stream())
+                    .toList();
+            if (!runs.isEmpty()) {
+                String name = Plots.label(setting, summary.experiment().varied());
+                double step = setting.setting().parameters().design().duration() / 1e9 / TimeSeries.INTERVALS;
+                latency.line(name, points(step, i -> sum(runs, i, Sum.LATENCY) / sum(runs, i, Sum.PROPOSED) / 1e6));
+                throughput.line(name, points(step, i -> sum(runs, i, Sum.DECIDED) / runs.size() / step));
+                timeout.line(name, points(step, i -> sum(runs, i, Sum.TIMEOUT) / sum(runs, i, Sum.ARMED) / 1e6));
+            }
+        }
+        Map<String, Plot> plots = new LinkedHashMap<>();
+        plots.put("latency-over-time", latency);
+        plots.put("throughput-over-time", throughput);
+        plots.put("timeout-over-time", timeout);
+        plots.values().removeIf(Plot::isEmpty);
+        return plots;
+    }
+
+    private static Plot plot(String title, String unit) {
+        return new Plot(title, "time in s", unit).inSteps();
+    }
+
+    private static double sum(List<TimeSeries> runs, int interval, Sum sum) {
+        return runs.stream().mapToDouble(run -> run.get(interval, sum)).sum();
+    }
+
+    private static List<Point> points(double step, IntToDoubleFunction value) {
+        return IntStream.range(0, TimeSeries.INTERVALS)
+                .mapToObj(i -> new Point(i * step, value.applyAsDouble(i)))
+                .toList();
+    }
+}

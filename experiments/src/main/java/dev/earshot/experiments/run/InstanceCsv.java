@@ -1,0 +1,93 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Setting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The file with a row for each instance. A simulated run is made again for its rows, so they burden no memory, worker or
+ * shard, and can be asked for afterwards. A real-time run leaves its rows in a file of its own.
+ */
+@NullMarked
+public final class InstanceCsv {
+    /** Its name in an experiment's folder. */
+    public static final String FILE = "instances.csv";
+
+    private static final String HEADER = "cell,repetition,instance,proposed_ns,latency_ns,rounds,warm_up";
+    private static final String KEPT = "rows";
+
+    private InstanceCsv() {}
+
+    static String row(long number, long proposed, double latency, double rounds, boolean warmUp) {
+        return number + "," + proposed + "," + Rows.number(latency) + "," + Rows.number(rounds)
+                + (warmUp ? ",1" : ",0");
+    }
+
+    static void keep(Run run, Path folder) throws IOException {
+        if (!run.measured().rows().isEmpty()) {
+            Files.createDirectories(folder.resolve(KEPT));
+            AtomicFile.writeLines(kept(run, folder), run.measured().rows().stream());
+        }
+    }
+
+    private static Path kept(Run run, Path folder) {
+        return folder.resolve(KEPT).resolve(run.setting() + "-" + run.repetition());
+    }
+
+    /**
+     * Writes the file.
+     *
+     * @return the number of real-time runs that were made without rows
+     */
+    public static int write(Experiment experiment, List<Run> runs, Path folder, ExperimentRunner.Progress progress) {
+        Path fresh = folder.resolve(FILE + ".new");
+        int missing = 0;
+        try {
+            try (Writer out = Files.newBufferedWriter(fresh)) {
+                line(out, HEADER);
+                for (int i = 0; i < runs.size(); i++) {
+                    Run run = runs.get(i);
+                    Setting setting = experiment.settings().get(run.setting());
+                    Consumer<String> rows = row -> line(out, run.setting() + "," + run.repetition() + "," + row);
+                    if (!setting.parameters().real()) {
+                        repeat(setting, run, rows);
+                    } else if (Files.exists(kept(run, folder))) {
+                        ResultLineReader.read(kept(run, folder), (row, number) -> rows.accept(row));
+                    } else {
+                        missing++;
+                    }
+                    progress.at(i + 1L, runs.size(), 0);
+                }
+            }
+            Files.move(
+                    fresh, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder.resolve(FILE) + " cannot be written", e);
+        }
+        return missing;
+    }
+
+    private static void repeat(Setting setting, Run run, Consumer<String> rows) {
+        SimulatedRun<?> again = new SimulatedRun<>(setting.protocol(), setting.parameters(), run.seed(), null);
+        again.rowsTo(rows);
+        if (!again.run().repeats(run.measured())) {
+            throw ExperimentRunner.changed(run);
+        }
+    }
+
+    private static void line(Writer out, String text) {
+        try {
+            out.append(text).append('\n');
+        } catch (IOException e) {
+            throw new UncheckedIOException(FILE + " cannot be written", e);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.earshot.experiments.run;
+
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.StallCauses;
+import dev.earshot.experiments.statistics.LatencyHistogram;
+import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.QuantileRecorder;
+import dev.earshot.experiments.statistics.RatioEstimator;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The latencies and the throughput of some runs together. A run of 0.4.0 or before has no histogram. It still gives its
+ * throughput, and its latency if it had one instance.
+ */
+@NullMarked
+public final class PooledRuns {
+    private final List<PooledLatencies.RunLatencies> parts = new ArrayList<>();
+    private final RatioEstimator throughput = new RatioEstimator();
+    private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
+    private boolean lacksHistograms;
+    private boolean mayStall;
+    private int timedOut;
+    private double timeouts;
+
+    /** Of no runs. */
+    public PooledRuns() {}
+
+    /** Of these runs of a setting. */
+    public static PooledRuns of(Setting setting, List<Run> runs) {
+        PooledRuns all = new PooledRuns();
+        StallCauses stalls = StallCauses.of(key -> setting.texts().getOrDefault(key, key.byDefault()));
+        runs.forEach(run -> all.add(run, setting.parameters().instances(), stalls));
+        return all;
+    }
+
+    /** Adds a run that was to have this many instances. */
+    public void add(Run run, long instances, StallCauses stalls) {
+        Measurements measured = run.measured();
+        long limit = stalls.limit();
+        double timeout = measured.get(Metric.TIMEOUT_MEAN);
+        timeout = Double.isNaN(timeout) ? stalls.timeout() : timeout;
+        timeouts += Math.min((double) limit, Math.max(timeout, (double) stalls.outage()));
+        timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
+        medians.accept(measured.get(Metric.LATENCY));
+        mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
+        if (measured.histogram().isPresent()) {
+            LatencyHistogram latencies = measured.histogram().get();
+            parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
+            throughput.add(run.seed(), (double) latencies.decided(), measured.get(Metric.MEASURED) / 1e9);
+            return;
+        }
+        double decided = measured.get(Metric.DECIDED);
+        double rate = measured.get(Metric.THROUGHPUT);
+        if (!Double.isNaN(rate)) {
+            throughput.add(run.seed(), decided, rate > 0 ? decided / rate : limit / 1e9);
+        }
+        if (instances > 1) {
+            lacksHistograms = true;
+            return;
+        }
+        QuantileRecorder one = new QuantileRecorder();
+        if (decided > 0) {
+            one.add(measured.get(Metric.LATENCY));
+        } else {
+            one.addUndecided(1, limit);
+        }
+        parts.add(new PooledLatencies.RunLatencies(run.seed(), one.latencies()));
+    }
+
+    /** Whether some run kept only the median of its instances. */
+    public boolean lacksHistograms() {
+        return lacksHistograms;
+    }
+
+    /** The latencies; empty if histograms are lacking, or the warm-up took all instances. */
+    public Optional<PooledLatencies> pool() {
+        boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
+        return pool(byChance ? timeouts / parts.size() : 0);
+    }
+
+    Optional<PooledLatencies> pool(double stall) {
+        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
+    }
+
+    /** All decisions over all the time, per second. */
+    public RatioEstimator throughput() {
+        return throughput;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.earshot.experiments.stall;
+
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.stall.ScheduleOutcome.Kind;
+import dev.earshot.runtime.sim.Episode;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Runs schedules as {@code simulate} does, from their texts, so that its options repeat each run.
+ *
+ * @param <P> the processes
+ */
+public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
+        implements Function<FaultSchedule, ScheduleOutcome> {
+    /** A run is skipped if its outages see this many messages for each link. */
+    private static final long MOST_MESSAGES = 4_000;
+
+    /** A run that goes on after this many messages for each link is asked whether the algorithm blocks. */
+    private static final long FEW_MESSAGES = 100;
+
+    private final Setting base;
+    private final Protocol<P> protocol;
+    private final PerfectRoundsCheck<P> perfect;
+    private final long seed;
+    private final BooleanSupplier stop;
+
+    /**
+     * Trials in a setting.
+     *
+     * @param base has what no schedule says; its limit counts from when the network is stable
+     * @param stop whether to skip the run now
+     */
+    public FaultScheduleRunner(Setting base, Protocol<P> protocol, long seed, BooleanSupplier stop) {
+        this.base = base;
+        this.protocol = protocol;
+        this.perfect = new PerfectRoundsCheck<>(protocol);
+        this.seed = seed;
+        this.stop = stop;
+    }
+
+    /** The setting of a schedule. */
+    public Setting setting(FaultSchedule schedule) {
+        return base.with(schedule.texts(base.limit().toNanos()));
+    }
+
+    @Override
+    public ScheduleOutcome apply(FaultSchedule schedule) {
+        return run(schedule, true);
+    }
+
+    /** The fate after the whole limit. It differs from {@link #apply} for an algorithm that needs very many phases. */
+    public ScheduleOutcome patiently(FaultSchedule schedule) {
+        return run(schedule, false);
+    }
+
+    private ScheduleOutcome run(FaultSchedule schedule, boolean endsIfBlocked) {
+        Parameters parameters = setting(schedule).parameters();
+        Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
+        Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs());
+        PidSet live = PidSet.all(schedule.n()).minus(schedule.crashed());
+        long links = (long) schedule.n() * schedule.n();
+        long stableAt = schedule.stableAt();
+        long limit = parameters.limit().toNanos();
+        long askAt = 0;
+        while (!episode.isOver() && episode.broken().isEmpty() && simulation.advance(limit)) {
+            long messages = simulation.messages();
+            if (stop.getAsBoolean() || (simulation.now() < stableAt && messages > MOST_MESSAGES * links)) {
+                return ScheduleOutcome.of(Kind.SKIPPED);
+            } else if (simulation.now() <= stableAt || askAt == 0) {
+                askAt = 2 * messages + FEW_MESSAGES * links;
+            } else if (endsIfBlocked && messages > askAt && !episode.isOver()) {
+                if (!perfect.wouldFinish(episode.record(), live)) {
+                    break;
+                }
+                askAt = 4 * messages;
+            }
+        }
+        return fate(episode, live, stableAt);
+    }
+
+    private ScheduleOutcome fate(Episode<P> episode, PidSet live, long stableAt) {
+        episode.finish();
+        if (episode.brokenAssumption().isPresent()) {
+            return ScheduleOutcome.of(Kind.BROKE_ASSUMPTION);
+        } else if (episode.broken().isPresent() || episode.failure().isPresent()) {
+            return ScheduleOutcome.of(Kind.FAILED);
+        } else if (live.stream().anyMatch(p -> episode.result(p.index()).isEmpty())) {
+            return ScheduleOutcome.of(perfect.wouldFinish(episode.record(), live) ? Kind.STALLED : Kind.BLOCKED);
+        }
+        long last = live.stream()
+                .mapToLong(p -> episode.result(p.index()).orElseThrow().at())
+                .max()
+                .orElse(0);
+        return new ScheduleOutcome(Kind.DECIDED, Math.max(0, last - stableAt));
+    }
+}

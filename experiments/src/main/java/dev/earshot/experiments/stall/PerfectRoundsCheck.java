@@ -1,0 +1,88 @@
+package dev.earshot.experiments.stall;
+
+import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coordinators;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.RecordedCoins;
+import dev.earshot.specs.lockstep.StepException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs an algorithm in perfect rounds: lock-step rounds in which every live process hears exactly the live ones. If
+ * these give no result, the algorithm itself blocks.
+ *
+ * @param <P> the processes
+ */
+final class PerfectRoundsCheck<P extends RoundProcess<?, ?>> {
+    /** So many phases are tried, and as many more for each process. Coins may need most of them. */
+    static final int PHASES = 20;
+
+    private final Protocol<P> protocol;
+    private final Map<List<Object>, Boolean> tolerated = new HashMap<>();
+
+    PerfectRoundsCheck(Protocol<P> protocol) {
+        this.protocol = protocol;
+    }
+
+    /** Whether the others get results if these processes crash before they send anything. */
+    boolean tolerates(List<Object> inputs, PidSet crashed) {
+        PidSet live = PidSet.all(inputs.size()).minus(crashed);
+        return tolerated.computeIfAbsent(
+                List.of(inputs, crashed),
+                key -> !live.isEmpty()
+                        && finishes(
+                                Lockstep.start(
+                                        protocol,
+                                        inputs,
+                                        Coordinators.rotating(inputs.size()),
+                                        RecordedCoins.seeded(0)),
+                                live));
+    }
+
+    /** Whether the live processes would get results, if the run went on with perfect rounds. */
+    boolean wouldFinish(RunRecord record, PidSet live) {
+        try {
+            return finishes(record.toSchedule().execute(protocol), live);
+        } catch (StepException e) {
+            // only a round that no process has really done can throw here
+            return false;
+        }
+    }
+
+    private boolean finishes(Lockstep<P> run, PidSet live) {
+        HeardOfSets perfect = HeardOfSets.same(run.n(), live);
+        int rounds = PHASES * (run.n() + 1) * protocol.rounds().size();
+        try {
+            for (int left = rounds; left > 0 && !hasResults(run, live) && mayClose(run, live); left--) {
+                run.step(perfect);
+                if (!protocol.spec().assumptions().stream().allMatch(it -> it.allows(run.before()))) {
+                    return false;
+                }
+            }
+            return hasResults(run, live);
+        } catch (StepException e) {
+            // a real run shows that, with its line
+            return true;
+        }
+    }
+
+    private boolean hasResults(Lockstep<P> run, PidSet live) {
+        long count = live.stream().filter(p -> run.output(p).isPresent()).count();
+        // a result that can be passed on is believed from one process more than may lie
+        return count == live.size()
+                || (count > 0 && protocol.spec().agreesOnOutput() && count > ProgressRules.liars(protocol, run.n()));
+    }
+
+    private boolean mayClose(Lockstep<P> run, PidSet live) {
+        return protocol.spec().enforced().stream()
+                .allMatch(it ->
+                        live.stream().allMatch(p -> it.claim().holds(run.now().at(p), live.size())));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.earshot.experiments.tune;
+
+import dev.earshot.experiments.report.ComparisonWithBest;
+import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.PooledRuns;
+import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.PooledLatencies;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The runs at some points of a range. Run i has the same random numbers at every point. */
+final class TuningRace {
+    /** Neighbours whose ratio is above this can have a whole valley between them. */
+    private static final double WIDE = 1.4;
+
+    private record Prefix(double point, int runs) {}
+
+    private record Pair(Prefix candidate, Prefix baseline) {}
+
+    final NavigableMap<Double, SettingSummary> points = new TreeMap<>();
+    private final Map<Prefix, Optional<PooledLatencies>> pools = new HashMap<>();
+    private final Map<Pair, CostRatio> ratios = new HashMap<>();
+    private final Map<Prefix, Double> scores = new HashMap<>();
+    private final LatencyStatistic goal;
+    private final double within;
+    private final double risk;
+
+    TuningRace(LatencyStatistic goal, double within, double risk) {
+        this.goal = goal;
+        this.within = within;
+        this.risk = risk;
+    }
+
+    SettingSummary at(double point) {
+        return Objects.requireNonNull(points.get(point));
+    }
+
+    int runs(double point) {
+        return points.containsKey(point) ? at(point).runs().size() : 0;
+    }
+
+    double score(double point) {
+        return scores.computeIfAbsent(new Prefix(point, runs(point)), all -> ComparisonWithBest.score(at(point), goal));
+    }
+
+    /** The fastest of the deciding points with the most runs. Of equals it is the lowest, where a rare timeout costs least. */
+    Optional<Double> leader() {
+        return points.keySet().stream()
+                .filter(point -> Double.isFinite(score(point)))
+                .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
+    }
+
+    /** Whether the point clearly decides too little. Its runs last until the limit, so it gets no more. */
+    boolean isHopeless(double point) {
+        SettingSummary it = at(point);
+        return it.latencies().isEmpty()
+                || (Double.isInfinite(score(point))
+                        && !it.decides()
+                        && 100 * it.decided().orElseThrow().high() < ComparisonWithBest.DECIDED_PERCENT
+                        && it.runs().stream()
+                                        .filter(run -> run.measured().get(Metric.DECIDED)
+                                                < run.measured().get(Metric.PROPOSED))
+                                        .count()
+                                > 1);
+    }
+
+    /** The ratio of two points, over the runs that both have. */
+    CostRatio over(double point, double baseline) {
+        int common = Math.min(runs(point), runs(baseline));
+        return ratios.computeIfAbsent(
+                new Pair(new Prefix(point, common), new Prefix(baseline, common)),
+                pair -> pool(pair.candidate).over(pool(pair.baseline), goal, risk));
+    }
+
+    private PooledLatencies pool(Prefix prefix) {
+        SettingSummary all = at(prefix.point);
+        return pools.computeIfAbsent(
+                        prefix,
+                        it -> PooledRuns.of(all.setting(), all.runs().subList(0, it.runs))
+                                .pool())
+                .or(all::latencies)
+                .orElseThrow();
+    }
+
+    /** The points that may be as good as the leader, the fastest first. None is ruled out by fewer runs than given. */
+    List<Double> rivals(int fewest) {
+        Optional<Double> leader = leader();
+        return points.keySet().stream()
+                .filter(point -> !isHopeless(point))
+                .filter(point -> leader.isEmpty()
+                        || runs(point) < fewest
+                        || over(point, leader.get()).verdict(within) != Verdict.WORSE)
+                .sorted(Comparator.comparingDouble(this::score))
+                .toList();
+    }
+
+    /**
+     * Whether a value between two neighbours could win. Latency is taken to change at most in proportion to the value,
+     * except at cliffs, so the faster neighbour must be that close to the leader. The gap must also be wide, or on a slope.
+     */
+    boolean mayHideWinner(double low, double high, double leader) {
+        double faster = score(low) <= score(high) ? low : high;
+        double width = low > 0 ? high / low : 1 + high / points.lastKey() * 100;
+        if (width < 1 + Math.max(0.005, within / 2)
+                || Double.isInfinite(score(faster))
+                || over(faster, leader).estimate() > width) {
+            return false;
+        }
+        return (width > WIDE && score(low) != score(high))
+                || Stream.of(points.lowerKey(low), low, high, points.higherKey(high))
+                        .filter(Objects::nonNull)
+                        .anyMatch(near -> isHopeless(near)
+                                || (over(near, faster).low() > 1
+                                        && over(near, faster).estimate() > 1 + within));
+    }
+}

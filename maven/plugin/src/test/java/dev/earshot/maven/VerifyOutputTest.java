@@ -1,0 +1,34 @@
+package dev.earshot.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class VerifyOutputTest {
+    @Test
+    void protocols_that_fail_are_set_apart_from_those_that_hold() {
+        VerifyOutput printed = VerifyOutput.of("""
+            Vote   org.Vote   2 claims, 2 obligations, 1 ms
+            REFUTED
+            Voter   org.Voter   1 claim, 1 obligation, 1 ms
+            PROVED
+            Root   org.Root   0 claims, 0 obligations, 1 ms
+            refused
+            FAILED  Vote.agreement (Vote.java:3) is REFUTED n=2
+            FAILED  Root cannot be read: Root.java:4
+            RESULT proved=2
+            """);
+
+        assertThat(printed.passing()).containsExactly("Voter   org.Voter   1 claim, 1 obligation, 1 ms", "PROVED");
+        assertThat(printed.result()).containsExactly("RESULT proved=2");
+        assertThat(printed.failing()).hasSize(4).contains("REFUTED", "refused");
+        assertThat(printed.failures())
+                .containsExactly("Vote.agreement (Vote.java:3) is REFUTED n=2", "Root cannot be read: Root.java:4");
+    }
+
+    @Test
+    void a_command_that_ends_early_has_no_failure_to_name() {
+        assertThat(VerifyOutput.of("")).isEqualTo(new VerifyOutput(List.of(), List.of(), List.of(), List.of()));
+    }
+}

@@ -1,0 +1,25 @@
+package dev.earshot.protocols.metamorphic;
+
+/** A change to an algorithm's source. All but the last keep its invariants inductive. */
+enum SourceEdit {
+    /** A process that heard nobody skips its next send. Only where any message may be lost. */
+    GUARD,
+    /** Messages are wrapped in a record. */
+    RECORD,
+    /** A field is written in each round, and never read. */
+    UNUSED,
+    /** A conjunction becomes two invariants, or two nested tests. */
+    SPLIT,
+    /** The operands of conjunctions, disjunctions and equalities change places. */
+    REORDER,
+    /** {@code k > n / 2} stands for {@code 2 * k > n}. */
+    DIVIDE,
+    /** Loops replace the methods of the mailbox. */
+    LOOP,
+    /** {@code Integer} replaces {@code V}. */
+    INTEGER,
+    /** An {@code Optional} replaces a flag and a value. */
+    OPTIONAL,
+    /** A guard is too weak. */
+    BUG
+}

@@ -1,0 +1,113 @@
+package dev.earshot.protocols.simulation;
+
+import static dev.earshot.protocols.simulation.BytecodeEdit.callGives;
+import static dev.earshot.protocols.simulation.BytecodeEdit.fieldGives;
+import static dev.earshot.protocols.simulation.BytecodeEdit.returns;
+import static dev.earshot.protocols.simulation.BytecodeEdit.skipsCall;
+import static dev.earshot.protocols.simulation.BytecodeEdit.skipsStore;
+
+import dev.earshot.protocols.simulation.Violation.Check;
+import java.util.List;
+
+/** A bug to plant in a member: where, which change, which check must catch it, and the faults that bring it out. */
+@SuppressWarnings("ImmutableEnumChecker")
+enum PlantedMemberBug {
+    // admission
+    NEW_INCARNATION_IS_NOT_BARRED("wire/PeerAdmission", "meet", skipsCall("addAll"), Check.FLOOR, Fault.LOST_JOURNAL),
+    NEW_INCARNATION_IGNORES_ITS_BAR("node/Groups", "bar", callGives("runs", 0), Check.AGREEMENT, Fault.LOST_JOURNAL),
+    ONE_PEER_ADMITS(
+            "wire/PeerAdmission",
+            "accepted",
+            callGives("allMatch", true),
+            Check.SOUND_MEMBER_STOPPED,
+            Fault.LOST_JOURNAL,
+            Fault.LOSS),
+    ANY_TOKEN_PROVES(
+            "wire/PeerAdmission",
+            "proves",
+            returns(true),
+            Check.SOUND_MEMBER_STOPPED,
+            Fault.LOST_JOURNAL,
+            Fault.LONG_DELAY),
+    OLD_INCARNATION_IS_NOT_RETIRED(
+            "wire/PeerAdmission", "meet", skipsStore("retired"), Check.STALE_JOURNAL, Fault.RETIRED_JOURNAL),
+    STRANGER_GETS_NO_ANSWER("wire/PeerAdmission", "hello", skipsStore("answer"), Check.LINKING),
+    BAR_COVERS_ALL_LOWER_NUMBERS(
+            "node/Groups", "bar", callGives("first", 1L), Check.PROGRESS, Fault.HUGE_NUMBER, Fault.LOST_JOURNAL),
+
+    // a journal that went back
+    ANY_JOURNAL_IS_CONFIRMED("wire/JournalPoint", "covers", returns(true), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),
+    POSITIONS_ARE_NOT_REMEMBERED(
+            "wire/PeerAdmission", "listensTo", skipsStore("mark"), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),
+    POSITIONS_ARE_NOT_STORED(
+            "node/NodeMachine",
+            "sync",
+            skipsCall("noteLazily"),
+            Check.STALE_JOURNAL,
+            Fault.RESTORED_BACKUP,
+            Fault.BLACKOUT),
+    OLD_STARTS_ARE_DENIED(
+            "wire/JournalLineage",
+            "<init>",
+            callGives("contains", false),
+            Check.SOUND_MEMBER_STOPPED,
+            Fault.CRASH_LOOP),
+
+    // journal
+    CHANGES_NEED_NO_SYNC("journal/JournalFile$1", "changed", skipsStore("urgent"), Check.EQUIVOCATION, Fault.BLACKOUT),
+    RESULT_IS_NOT_WRITTEN("journal/GroupJournal", "result", returns(null), Check.DURABILITY, Fault.CRASH),
+    ROUND_IS_NOT_WRITTEN("journal/GroupJournal", "state", skipsStore("round"), Check.DURABILITY, Fault.POWER_CUT),
+    DAMAGED_LAST_RECORD_IS_DROPPED(
+            "journal/SectorScan", "finish", returns(null), Check.SOUND_MEMBER_STOPPED, Fault.DAMAGED_JOURNAL),
+    TORN_RECORD_IS_READ(
+            "journal/SectorScan",
+            "finish",
+            callGives("dataSectors", 0),
+            Check.SOUND_MEMBER_STOPPED,
+            Fault.POWER_CUT,
+            Fault.FULL_DISK),
+
+    // back-pressure
+    THERE_IS_ALWAYS_ROOM("instances/OpenInstances", "hasRoom", returns(true), Check.MEMORY, Fault.OVERLOAD),
+    FULL_AT_ONE_INSTANCE("instances/OpenInstances", "hasRoom", fieldGives("most", 1), Check.REPLIES, Fault.OVERLOAD),
+    THERE_IS_NO_RESERVE("instances/OpenInstances", "hasRoom", callGives("compare", 0), Check.PROGRESS, Fault.OVERLOAD),
+    FULL_RESERVE_NEVER_GIVES_WAY(
+            "instances/OpenInstances", "hasRoom", skipsCall("evictHighest"), Check.PROGRESS, Fault.OVERLOAD),
+    DESERTED_INSTANCE_STAYS(
+            "instances/OpenInstances",
+            "hasRoom",
+            callGives("isDeserted", false),
+            Check.PROGRESS,
+            Fault.OVERLOAD,
+            Fault.LOST_JOURNAL),
+
+    // the input of an instance
+    INPUT_IS_MIXED_UP("node/Groups", "start", fieldGives("input", "another input"), Check.VALIDITY);
+
+    /** A class of the runtime. */
+    final String owner;
+
+    final String method;
+    final BytecodeEdit edit;
+    final Check check;
+    private final List<Fault> faults;
+
+    PlantedMemberBug(String owner, String method, BytecodeEdit edit, Check check, Fault... faults) {
+        this.owner = owner;
+        this.method = method;
+        this.edit = edit;
+        this.check = check;
+        this.faults = List.of(faults);
+    }
+
+    /** Whether the scenario has the faults that bring the bug out, and few others. */
+    boolean isLikelyIn(Scenario scenario) {
+        return scenario.faults().containsAll(faults)
+                && scenario.faults().size() <= faults.size() + 3
+                && (scenario.n() == 2 || scenario.n() == 3)
+                && (scenario.algorithm() == Algorithm.LAST_VOTING || scenario.algorithm() == Algorithm.ONE_THIRD_RULE)
+                && !scenario.isLong()
+                && !scenario.faults().contains(Fault.LONG_PARTITION)
+                && (check != Check.VALIDITY || scenario.values() == String.class);
+    }
+}

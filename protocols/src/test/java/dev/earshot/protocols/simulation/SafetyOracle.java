@@ -1,0 +1,254 @@
+package dev.earshot.protocols.simulation;
+
+import dev.earshot.protocols.simulation.Coverage.Path;
+import dev.earshot.protocols.simulation.History.Sent;
+import dev.earshot.protocols.simulation.History.Voice;
+import dev.earshot.protocols.simulation.Network.Packet;
+import dev.earshot.protocols.simulation.Violation.Check;
+import dev.earshot.runtime.node.Decision;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.Reply;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks every frame, reply and status against all that came before. It sees only what leaves a member. */
+final class SafetyOracle {
+    private final World world;
+    private final Map<Name, History> histories = new LinkedHashMap<>();
+    private boolean suspended;
+    private Check only;
+    private long lastExhausted = -1;
+
+    SafetyOracle(World world) {
+        this.world = world;
+    }
+
+    /** The operator has broken a documented rule in a way that need not be noticed in time. */
+    void suspend() {
+        suspended = true;
+    }
+
+    /** Lets a run go on after other violations, to show that this check can fail by itself. */
+    void checkOnly(Check check) {
+        only = check;
+    }
+
+    boolean isSuspended() {
+        return suspended;
+    }
+
+    void fail(Check check, String what) {
+        if (!suspended && (only == null || check == only)) {
+            throw new Violation(check, what);
+        }
+    }
+
+    Collection<History> histories() {
+        return histories.values();
+    }
+
+    private History history(int group, long instance) {
+        return histories.computeIfAbsent(
+                new Name(group, instance), name -> new History(name, world.n, world.agenda.now()));
+    }
+
+    void proposed(int group, long instance, Object input) {
+        history(group, instance).inputs.add(input);
+    }
+
+    /** Whether the group has more instances than a member retains results of. */
+    private boolean mayBeEvicted(Name name) {
+        return histories.size() > Scenario.RESULTS
+                && histories.keySet().stream()
+                                .filter(it -> it.group() == name.group())
+                                .count()
+                        > Scenario.RESULTS;
+    }
+
+    /** A reply to a client, or an outcome for subscribers. */
+    void outcome(int member, Reply reply) {
+        History history = history(reply.group(), reply.instance());
+        if (reply.isResult()) {
+            told(member, history, reply.value());
+        } else if (reply.kind() == Reply.Kind.FAILED) {
+            fail(Check.REPLIES, "p" + member + " gives up " + history.name + ": " + reply.value());
+        } else if (reply.kind() == Reply.Kind.ABSENT && !world.operator.isStale(member)) {
+            if (history.hasTold(member)) {
+                forgotten(member, history);
+            } else if (history.voices[member] != null) {
+                world.count(Path.ABANDONED_INSTANCE);
+            }
+        }
+    }
+
+    private void told(int member, History history, Object value) {
+        if (history.value == null) {
+            if (!history.inputs.contains(value)) {
+                fail(Check.VALIDITY, tells(member, history, value) + ", which nobody has proposed for it");
+            }
+            history.value = value;
+            history.teller = member;
+            world.count(Path.DECIDED_INSTANCE);
+            if (history.name.group() > 0) {
+                world.count(Path.RESULT_IN_LATER_GROUP);
+            }
+        } else if (!history.value.equals(value)) {
+            fail(
+                    Check.AGREEMENT,
+                    tells(member, history, value) + ", and p" + history.teller + " has told "
+                            + BatchEntryReader.show(history.value));
+        }
+        history.told |= world.operator.isStale(member) ? 0 : 1 << member;
+    }
+
+    private static String tells(int member, History history, Object value) {
+        return "p" + member + " tells " + BatchEntryReader.show(value) + " for " + history.name;
+    }
+
+    private void forgotten(int member, History history) {
+        if (!mayBeEvicted(history.name)) {
+            fail(
+                    Check.DURABILITY,
+                    "p" + member + " has forgotten the result of " + history.name + ", which it has told");
+        }
+        world.count(Path.EVICTED_RESULT);
+    }
+
+    /** The member has run its first turn. */
+    void restarted(int member, List<Decision<Object>> results, MemberStatus status) {
+        if (world.operator.isStale(member)) {
+            return;
+        }
+        Set<Name> retained = new HashSet<>();
+        for (Decision<Object> result : results) {
+            History history = history(result.group(), result.instance());
+            told(member, history, result.value());
+            retained.add(history.name);
+            world.count(Path.RESULT_COMPARED_ACROSS_RESTART);
+        }
+        for (History history : histories.values()) {
+            if (history.hasTold(member) && !retained.contains(history.name)) {
+                forgotten(member, history);
+            }
+        }
+        if (status.undecided() > 0) {
+            world.count(Path.RESUMED_INSTANCE);
+        }
+    }
+
+    void sent(Packet packet) {
+        for (Frame.Messages messages : packet.messages()) {
+            if (world.operator.isStale(packet.from())) {
+                fail(Check.STALE_JOURNAL, "p" + packet.from() + " takes part with a journal that all know to be stale");
+            }
+            BatchEntryReader.read(messages.batch(), (kind, instance, round, payload) -> {
+                switch (kind) {
+                    case MESSAGE, PRESENT -> spoke(packet, history(messages.group(), instance), round, payload);
+                    case TOLD -> told(packet.from(), history(messages.group(), instance), payload);
+                    case DONE, GONE -> {}
+                }
+            });
+        }
+    }
+
+    /** @param payload null if the member only announces its round */
+    private void spoke(Packet packet, History history, int round, Object payload) {
+        int member = packet.from();
+        if ((history.barred & (1 << member)) != 0) {
+            fail(
+                    Check.FLOOR,
+                    "the new p" + member + " takes part in " + history.name + ", where the old one may have voted");
+        }
+        if (history.voices[member] == null) {
+            history.voices[member] = new Voice();
+        }
+        Voice voice = history.voices[member];
+        // a waiting algorithm repeats earlier rounds for those that lag
+        if (round < voice.round && voice.start != packet.start() && !world.scenario.algorithm().waits) {
+            fail(
+                    Check.DURABILITY,
+                    "p" + member + " is back in round " + round + " of " + history.name
+                            + " after a restart, and has sent in round " + voice.round);
+        }
+        if (round >= voice.round) {
+            voice.round = round;
+            voice.start = packet.start();
+        }
+        if (payload != null) {
+            Sent before = voice.messages.put((long) round * world.n + packet.to(), new Sent(payload, packet.start()));
+            if (before != null && !before.payload().equals(payload)) {
+                fail(
+                        Check.EQUIVOCATION,
+                        "p" + member + " sends p" + packet.to() + " " + BatchEntryReader.show(payload) + " in round "
+                                + round + " of " + history.name + ", and has sent "
+                                + BatchEntryReader.show(before.payload()));
+            }
+            if (before != null && before.start() != packet.start()) {
+                world.count(Path.MESSAGE_COMPARED_ACROSS_RESTART);
+            }
+        }
+    }
+
+    /** The member's next start is a new incarnation, which owes only silence. */
+    void lostJournal(int member) {
+        int peers = world.witnesses.whoHasMet(member);
+        for (History history : histories.values()) {
+            history.barred |= (history.speakers() & peers) == 0 ? 0 : 1 << member;
+            history.voices[member] = null;
+            history.told &= ~(1 << member);
+        }
+    }
+
+    /**
+     * @param outcomes how many instances have left the undecided ones in this turn
+     * @param early how many messages wait for their instances
+     */
+    void turned(int member, MemberStatus status, int outcomes, int early) {
+        int most = world.scenario.mostInstances();
+        int room = world.scenario.groups() * Math.max(Scenario.RESULTS, 2 * most);
+        if (status.undecided() > 2 * most || status.live() > room || early > room) {
+            fail(
+                    Check.MEMORY,
+                    "p" + member + " has " + status.undecided() + " undecided instances, " + status.live()
+                            + " live ones and " + early + " early messages, and most-instances is " + most);
+        }
+        held(status.undecided() + outcomes);
+    }
+
+    /** Some member has had this many undecided instances, or fewer. */
+    void held(int undecided) {
+        if (undecided >= 2 * world.scenario.mostInstances()) {
+            world.count(Path.RESERVE_EXHAUSTED);
+            lastExhausted = world.agenda.now();
+        } else if (undecided > world.scenario.mostInstances()) {
+            world.count(Path.RESERVE_USED);
+        }
+    }
+
+    /**
+     * Whether a member may have no part and no result in the instance: a new incarnation is barred from it, it gave way
+     * at a full member, or its result was evicted.
+     */
+    boolean mayBeAbsent(Name name) {
+        return histories.get(name).since <= lastExhausted || mayBeBarred(name.number()) || mayBeEvicted(name);
+    }
+
+    /** A bar holds in all groups, and on wire 1 also for all lower numbers. */
+    private boolean mayBeBarred(long number) {
+        return histories.values().stream()
+                .filter(it -> it.since < world.operator.lastNewIncarnation())
+                .anyMatch(it -> world.scenario.upgrading() ? it.name.number() >= number : it.name.number() == number);
+    }
+
+    void busy(int member, MemberStatus status) {
+        world.count(Path.BUSY_REPLY);
+        if (status.undecided() < world.scenario.mostInstances()) {
+            fail(Check.REPLIES, "p" + member + " is busy with only " + status.undecided() + " undecided instances");
+        }
+    }
+}

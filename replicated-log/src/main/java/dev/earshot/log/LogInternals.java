@@ -1,0 +1,88 @@
+package dev.earshot.log;
+
+import dev.earshot.log.net.FileDescriptorBudget;
+import dev.earshot.log.net.TlsHandshakeExecutor;
+import dev.earshot.log.slot.SlotObserver;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.specs.api.Internal;
+import io.netty.channel.Channel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * What Earshot's own tools need beyond the API.
+ *
+ * @hidden
+ */
+@Internal
+public final class LogInternals {
+    private LogInternals() {}
+
+    /**
+     * A state machine with deadlines that are relative to the log's time.
+     *
+     * @hidden
+     */
+    @Internal
+    public interface Expiring {
+        /** Returns the command with those so many milliseconds later. It must not throw, or change the argument. */
+        byte[] prolong(byte[] command, long millis);
+    }
+
+    /** Has each member that the builder starts tell the observer for its name what its processes do. */
+    public static LogHost.Builder observe(LogHost.Builder builder, Function<String, SlotObserver> observerOfMember) {
+        builder.observers = observerOfMember;
+        return builder;
+    }
+
+    /** Has the members use this protocol, with its fast paths. */
+    public static void decideBy(LogHost.Builder builder, SlotProtocol protocol) {
+        builder.protocol = protocol;
+    }
+
+    /** Whether the member has stored anything in its folder. */
+    public static boolean hasStore(GroupConfig group, String member) {
+        return group.journal()
+                .map(all -> all.resolve(member + "-log").toFile().listFiles(file -> file.isFile() && file.length() > 0))
+                .filter(files -> files.length > 0)
+                .isPresent();
+    }
+
+    /** The time that the log would give a command now. Other threads than the host's wait for its current step. */
+    public static long millis(ReplicatedLog<?> log) {
+        return log.shell.loop().call(log.open.replica().clock()::millis);
+    }
+
+    /** How many milliseconds that time is ahead of the members' clocks. */
+    public static long skew(ReplicatedLog<?> log) {
+        return log.shell.loop().call(log.open.replica().clock()::skew);
+    }
+
+    /** 2 once the log has recorded that all members run 0.5.0 or later, and 1 before. It does not wait. */
+    public static int level(ReplicatedLog<?> log) {
+        return log.open.replica().level();
+    }
+
+    /** Whether the process has a file descriptor to spare for this client of another port. It counts until it is closed. */
+    public static boolean admits(Channel client) {
+        return FileDescriptorBudget.OF_PROCESS.take(client, FileDescriptorBudget.Use.OTHER_PORT);
+    }
+
+    /** Runs the TLS handshake of this channel away from its event loop. */
+    public static Executor handshake(Channel channel) {
+        return TlsHandshakeExecutor.of(channel);
+    }
+
+    /** Saves a log in the place of any backup. */
+    public static LogAdmin.Report replaceBackup(LogClient client, Path file) {
+        return LogAdmin.backup(client, file, true);
+    }
+
+    /** Asks each member, and returns a line for each that answers and has a slow disk. */
+    public static List<String> slowDisks(LogClient client, LogStatus status) {
+        return SlowDiskQuery.of(client, status);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.earshot.log.net;
+
+import dev.earshot.log.message.LogFrame;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.tls.Tls;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+
+/**
+ * The first envelope in each direction; see {@link LocalEndpoint} for its components.
+ *
+ * @param identity the bytes of a member's {@link Identity}; empty for a client
+ * @param version the highest that the sender and this release speak
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record ConnectionHello(String group, String name, String address, long timeout, byte[] identity, int version) {
+    static final int LARGEST = 2 * Identity.LARGEST;
+    static final String FOREIGN = "it does not speak the protocol of a replicated log";
+
+    private static final int MAGIC = 0x45534c47;
+    private static final int OLDEST = 1;
+
+    static ConnectionHello of(LocalEndpoint self, byte[] identity) {
+        return new ConnectionHello(self.group(), self.name(), self.address(), self.timeout(), identity, LogFrame.WIRE);
+    }
+
+    boolean isClient() {
+        return name.equals(Tls.CLIENT);
+    }
+
+    ByteBuf write() {
+        ByteBuf out = EnvelopeFormat.begin(EnvelopeFormat.HELLO, identity.length);
+        out.writeInt(MAGIC).writeShort(OLDEST).writeShort(version);
+        EnvelopeFormat.write(group, out);
+        EnvelopeFormat.write(name, out);
+        EnvelopeFormat.write(address, out);
+        EnvelopeFormat.write(identity, out.writeLong(timeout));
+        return out;
+    }
+
+    /**
+     * Reads one, and skips what a later version has appended.
+     *
+     * @throws RefusedException if the sender has no version in common with this release
+     */
+    static ConnectionHello read(ByteBuffer in) {
+        EnvelopeFormat.require(in.getInt() == MAGIC, FOREIGN);
+        int lowest = in.getChar();
+        int highest = in.getChar();
+        if (lowest > LogFrame.WIRE || highest < OLDEST) {
+            throw new RefusedException("one end speaks the versions " + lowest + " to " + highest + " of the log's wire"
+                    + " format, and the other " + OLDEST + " to " + LogFrame.WIRE + "; upgrade the older one");
+        }
+        ConnectionHello hello = new ConnectionHello(
+                EnvelopeFormat.name(in),
+                EnvelopeFormat.name(in),
+                EnvelopeFormat.name(in),
+                EnvelopeFormat.natural(in),
+                EnvelopeFormat.bytes(in, Identity.LARGEST),
+                Math.min(highest, LogFrame.WIRE));
+        in.position(in.limit());
+        return hello;
+    }
+}

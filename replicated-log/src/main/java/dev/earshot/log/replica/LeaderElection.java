@@ -1,0 +1,199 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.data.RequestChunk;
+import dev.earshot.log.message.LogMessage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when this member drives slots. Safety does not depend on it: the leader changes only through a decided
+ * {@link Part.Takeover}. A member that misses the leader tries for that only when a majority misses it too, so one that
+ * was paused or is cut off disturbs nobody.
+ */
+final class LeaderElection {
+    private record Canvass(long at, Set<String> supporters) {}
+
+    private final ReplicaHost host;
+    private final ReplicatedState state;
+    private final ReplicaPeers peers;
+
+    /** The open canvasses by their nonces. On a long link, several more begin before one is answered. */
+    private final Map<Long, Canvass> canvasses = new HashMap<>();
+
+    /** The voters whose removal or demotion this member has proposed, each with the last slot that can hold it. */
+    private final Map<String, Long> leaving = new HashMap<>();
+
+    /** The driver that the present attempt is to replace. */
+    private @Nullable ConfiguredMember missed;
+
+    /** The candidates that this member has supported since it last had a leader. */
+    private final Set<String> supported = new HashSet<>();
+
+    private long canvassAt;
+    private boolean hasWon;
+    private long wonUntil;
+
+    LeaderElection(ReplicaHost host, ReplicatedState state, ReplicaPeers peers) {
+        this.host = host;
+        this.state = state;
+        this.peers = peers;
+    }
+
+    boolean isSelf(ConfiguredMember seat) {
+        return seat.disk() == host.disk && seat.name().equals(host.name);
+    }
+
+    /** Whether this member reaches a majority of the voters of the first open slot. */
+    boolean isQuorate() {
+        Membership.ConfigPeriod era = state.membership.head();
+        int reached = 0;
+        for (ConfiguredMember seat : era.voters()) {
+            reached += isSelf(seat) || isReached(seat) ? 1 : 0;
+        }
+        return reached >= era.majority();
+    }
+
+    private boolean isReached(ConfiguredMember seat) {
+        if (seat.name().equals(host.name)) {
+            return false;
+        }
+        ReplicaPeer peer = peers.get(seat.name());
+        return peer.contact.reachable && peer.holds(seat);
+    }
+
+    /**
+     * The chunk, without the changes that would stop the log because members are down at present. Those of earlier
+     * chunks may or may not be decided, so it assumes the worst: voters that are up leave, and those that are down stay.
+     */
+    RequestChunk vetted(RequestChunk chunk) {
+        if (chunk.kind() != RequestChunk.Kind.CHANGE) {
+            return chunk;
+        }
+        List<ConfiguredMember> voters =
+                new ArrayList<>(state.membership.latest().voters());
+        leaving.values().removeIf(last -> last <= state.slot);
+        byte[][] changes = chunk.commands().clone();
+        for (int i = 0; i < changes.length; i++) {
+            MembershipChange change = MembershipChange.of(changes[i]);
+            ConfiguredMember seat = state.membership.latest().config().seat(change.name());
+            List<ConfiguredMember> others = voters.stream()
+                    .filter(it -> !it.equals(seat) && !(leaving.containsKey(it.name()) && isUp(it)))
+                    .toList();
+            if (seat == null || !voters.contains(seat) || others.isEmpty()) {
+                continue;
+            }
+            long up = others.stream().filter(this::isUp).count();
+            boolean leaves =
+                    change.kind() == MembershipChange.Kind.REMOVE || change.kind() == MembershipChange.Kind.LEARNER;
+            if ((leaves && 2 * up <= others.size()) || (change.kind() == MembershipChange.Kind.LEAD && !isUp(seat))) {
+                changes[i] = new MembershipChange(MembershipChange.Kind.WITHHELD, change.name(), "").bytes();
+            } else if (leaves) {
+                voters.remove(seat);
+                leaving.put(seat.name(), state.slot + LogLimits.WINDOW);
+            }
+        }
+        return RequestChunk.of(
+                chunk.session(), chunk.born(), chunk.number(), chunk.acknowledged(), chunk.kind(), changes);
+    }
+
+    private boolean isUp(ConfiguredMember seat) {
+        return isSelf(seat) || (isReached(seat) && !peers.get(seat.name()).absent);
+    }
+
+    /** Whether the member in this seat can do a leader's work, as far as this one knows. */
+    boolean isAble(ConfiguredMember seat) {
+        if (isSelf(seat)) {
+            return isQuorate();
+        }
+        return isReached(seat) && !peers.get(seat.name()).absent && peers.get(seat.name()).quorate;
+    }
+
+    /** Whether this member is to drive the open slots, as the leader or as a candidate. */
+    boolean drives() {
+        return (isSelf(state.membership.driver()) || isCandidate()) && isQuorate();
+    }
+
+    /** Whether a majority has recently supported this member against the present leader. */
+    boolean isCandidate() {
+        hasWon &= host.now() - wonUntil < 0 && state.membership.driver().equals(missed);
+        return hasWon;
+    }
+
+    /** Canvasses if that is due, and says whether the leader is missed. */
+    boolean tick() {
+        ConfiguredMember driver = state.membership.driver();
+        int rank = state.membership.head().process(host.name, host.disk);
+        if (rank < 0 || isSelf(driver) || isAble(driver)) {
+            missed = null;
+            supported.clear();
+            canvasses.clear();
+            return false;
+        }
+        if (!driver.equals(missed)) {
+            missed = driver;
+            hasWon = false;
+            canvasses.clear();
+            // in turn, so that candidates seldom meet
+            canvassAt = later(canvassAt, host.now() + Math.min(Math.max(rank - 1, 0), 3) * 2L * host.settings.retry());
+        }
+        if (host.now() - canvassAt >= 0 && isQuorate()) {
+            long nonce = host.ports.random() | 1;
+            Set<String> supporters = new HashSet<>(List.of(host.name));
+            canvasses.values().removeIf(it -> host.now() - it.at() > host.settings.longestAnswer());
+            canvasses.put(nonce, new Canvass(host.now(), supporters));
+            peers.broadcast(new LogMessage.PreVote(nonce));
+            canvassAt = host.now() + host.settings.retry();
+            count(supporters);
+        }
+        return true;
+    }
+
+    private long later(long a, long b) {
+        return a - b > 0 && a - host.now() <= host.settings.timeout() ? a : b;
+    }
+
+    /** Supports a member that is not behind if the leader is missed here too. Says whether it did. */
+    boolean canvassed(ReplicaPeer by, LogMessage.PreVote canvass) {
+        Membership.ConfigPeriod era = state.membership.head();
+        boolean isEarlier = era.process(by.name(), by.contact.disk) < era.process(host.name, host.disk);
+        if (by.commit < state.slot || isAble(state.membership.driver()) || (isCandidate() && !isEarlier)) {
+            return false;
+        }
+        peers.send(by, new LogMessage.PreVoteGranted(canvass.nonce()));
+        long timeout = host.settings.timeout();
+        // a candidate that asks again is still at work, and will ask once more within a timeout
+        canvassAt = host.now()
+                + (supported.add(by.name()) ? timeout / 4 : timeout)
+                + Math.floorMod(host.ports.random(), timeout / 2);
+        // of two whose canvasses cross, only the later in turn withdraws; otherwise neither would win
+        if (isEarlier) {
+            hasWon = false;
+            canvasses.clear();
+        }
+        return true;
+    }
+
+    void supported(ReplicaPeer by, LogMessage.PreVoteGranted support) {
+        Canvass canvass = canvasses.get(support.nonce());
+        if (canvass != null && state.membership.head().process(by.name(), by.contact.disk) >= 0) {
+            canvass.supporters().add(by.name());
+            count(canvass.supporters());
+        }
+    }
+
+    private void count(Set<String> supporters) {
+        if (supporters.size() >= state.membership.head().majority()) {
+            hasWon = true;
+            wonUntil = host.now() + 2 * host.settings.timeout();
+            canvassAt = host.now() + host.settings.timeout() / 2;
+        }
+    }
+}

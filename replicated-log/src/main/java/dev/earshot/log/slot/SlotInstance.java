@@ -1,0 +1,356 @@
+package dev.earshot.log.slot;
+
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.message.LogMessage;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.ProcessHost;
+import dev.earshot.specs.RoundProcess;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This member's process in one slot. Rounds are communication-closed: a message counts in its own round or not at all.
+ * The protocol is safe under all heard-of sets, so when a round closes matters only for progress.
+ *
+ * <p>A round closes when the protocol has heard enough, or when the coordinator is in a later one. A process begins a
+ * new phase only if another is already there or if it {@linkplain #takeOver takes over}, so a follower never disturbs
+ * the leader. A message leaves only when the state that it was sent from is durable.
+ */
+public final class SlotInstance {
+    /** What a slot does to the world. */
+    public interface Effects {
+        /**
+         * Sends a message to a process once the ticket is durable.
+         *
+         * @param mayWait whether the message only announces a decision, and may ride on a later one
+         */
+        void send(int to, LogMessage message, long ticket, boolean mayWait);
+
+        /** Stores the state of the process, and returns the ticket of that entry. */
+        long store(ProcessHost<?> process);
+    }
+
+    /**
+     * Where a process stands.
+     *
+     * @param self its number among the n voters, of which 0 is the leader
+     */
+    public record Place(String log, long slot, int n, int self) {}
+
+    private record Early(int from, LogMessage.RoundMessage message) {}
+
+    private record Sent(int to, LogMessage.RoundMessage message) {}
+
+    private final SlotProtocol protocol;
+    private final Place place;
+    private final Effects effects;
+    private final @Nullable SlotObserver observer;
+    private final ProcessHost<?> process;
+    private final Mailbox.Incoming<Object> inbox;
+    private final Outbox.Outgoing<Object> outbox;
+
+    /** The messages of the current phase, for repeating them. */
+    private final List<Sent> sent = new ArrayList<>();
+
+    /** Messages of other followers that have overtaken those of the coordinator. */
+    private final List<Early> early = new ArrayList<>();
+
+    /** How many of the sent messages have been handed to the effects. */
+    private int released;
+
+    /** The phase that the process is in, or has finished. It does not begin the next by itself. */
+    private int phase;
+
+    /** Whether it has sent the messages of the current round. */
+    private boolean entered;
+
+    /** The round at whose start the state was last stored. */
+    private int stored = -1;
+
+    private boolean hasBegun;
+    private boolean mustStore;
+    private long ticket;
+    private @Nullable LogBatch offer;
+    private @Nullable LogBatch decision;
+
+    /** A process that has not begun. */
+    public SlotInstance(SlotProtocol protocol, Place place, Effects effects, @Nullable SlotObserver observer) {
+        this.protocol = protocol;
+        this.place = place;
+        this.effects = effects;
+        this.observer = observer;
+        process = protocol.process(place.n(), place.self());
+        inbox = new Mailbox.Incoming<>(place.n());
+        outbox = new Outbox.Outgoing<>(place.n());
+    }
+
+    /**
+     * Begins as the leader, and proposes a value in the first phase.
+     *
+     * @param beforeSync whether the proposal may leave at once, because a restart would skip this slot's first phase
+     */
+    public void propose(LogBatch value, LogBatch later, boolean beforeSync) {
+        check(place.self() == 0, "a follower proposes in the first phase");
+        init(value, later);
+        for (int to = 1; offer != null && to < place.n(); to++) {
+            effects.send(to, new LogMessage.Offer(place.slot(), value), 0, false);
+        }
+        run(beforeSync && protocol.mayForget(place.n(), value, later));
+    }
+
+    /** Begins without proposing. A leader skips the first phase, since it may have proposed there before a crash. */
+    public void join(LogBatch input) {
+        init(input, input);
+        if (place.self() == 0) {
+            skipTo(protocol.rounds());
+        }
+        run(false);
+    }
+
+    private void init(LogBatch first, LogBatch later) {
+        begin();
+        Object input = protocol.input(first, later);
+        offer = protocol.needsOffers() ? first : null;
+        process.init(input);
+        if (observer != null) {
+            observer.started(place.log(), place.slot(), place.n(), place.self(), input);
+        }
+    }
+
+    private void begin() {
+        check(!hasBegun, "the process begins twice");
+        hasBegun = true;
+    }
+
+    private void check(boolean holds, String otherwise) {
+        InvariantException.check(holds, place.slot(), otherwise);
+    }
+
+    /** Goes on after a crash, from the stored state at the start of a round. */
+    public void resume(int round, @Nullable Object[] state, LogBatch later) {
+        begin();
+        restore(process, state);
+        process.moveTo(round);
+        stored = round;
+        offer = protocol.needsOffers() ? later : null;
+        phase = Math.floorDiv(round - 1, protocol.rounds());
+        decision = (LogBatch) process.output().orElse(null);
+        if (observer != null) {
+            observer.resumed(place.log(), place.slot(), place.self(), round);
+        }
+        run(false);
+    }
+
+    /** Takes a message of the protocol, or of the process that drives the slot. */
+    public void receive(int from, LogMessage.OfSlot message) {
+        check(message.slot() == place.slot(), "the process gets a message of another slot");
+        check(from >= 0 && from < place.n() && from != place.self(), "a message is from no other voter");
+        if (message instanceof LogMessage.RoundMessage said && overtakes(from, said.round())) {
+            early.removeIf(it -> it.from() == from);
+            early.add(new Early(from, said));
+            return;
+        }
+        if (message instanceof LogMessage.RoundMessage said) {
+            if (decision == null && catchUp(said.round())) {
+                if (decision == null) {
+                    check(said.round() == process.round(), "a message counts outside its round");
+                    inbox.put(from, said.payload());
+                }
+                run(false);
+            }
+        } else if (message instanceof LogMessage.Wake wake) {
+            woken(from, wake.round());
+        } else if (message instanceof LogMessage.Ahead ahead && decision == null && catchUp(ahead.round())) {
+            run(false);
+        }
+        for (int i = 0; i < early.size(); i++) {
+            if (early.get(i).message().round() <= process.round()) {
+                Early due = early.remove(i);
+                receive(due.from(), due.message());
+                return;
+            }
+        }
+    }
+
+    /** Whether following this message would skip a round in which that of the coordinator may still come. */
+    private boolean overtakes(int from, int round) {
+        int coordinator = round / protocol.rounds() % place.n();
+        return round > process.round()
+                && round % protocol.rounds() > 0
+                && from != coordinator
+                && place.self() != coordinator;
+    }
+
+    private void woken(int by, int round) {
+        if (decision != null) {
+            effects.send(by, new LogMessage.Decided(place.slot(), decision), ticket, false);
+        } else if (round / protocol.rounds() < phase) {
+            effects.send(by, new LogMessage.Ahead(place.slot(), lastRound()), ticket, false);
+        } else {
+            if (round / protocol.rounds() == phase) {
+                repeatTo(by);
+            }
+            if (catchUp(round)) {
+                run(false);
+            }
+        }
+    }
+
+    /** Moves to the round unless that is over, and says whether it is there. */
+    private boolean catchUp(int round) {
+        if (round < process.round()) {
+            return false;
+        }
+        if (round / protocol.rounds() > phase) {
+            phase = round / protocol.rounds();
+            sent.clear();
+            released = 0;
+        }
+        skipTo(round);
+        return true;
+    }
+
+    /** Moves to the next phase that this process coordinates, and calls the others there. */
+    public void takeOver() {
+        int next = phase + 1 + Math.floorMod(place.self() - phase - 1, place.n());
+        catchUp(next * protocol.rounds());
+        run(false);
+        wakeOthers(false);
+    }
+
+    /**
+     * Acts on a timeout of the process that drives the slot.
+     *
+     * @param mayClose whether a majority will do, although the protocol would like to hear more
+     * @param givesUp whether to leave the phase if repeating its messages has not brought a majority
+     */
+    public void timedOut(boolean mayClose, boolean givesUp) {
+        boolean closes =
+                (mayClose || givesUp) && isInOwnPhase() && inbox.mailbox().isMajority();
+        if (closes) {
+            close();
+            run(false);
+        }
+        if (isInOwnPhase() && (closes || !givesUp)) {
+            wakeOthers(true);
+        } else if (decision == null) {
+            takeOver();
+        }
+    }
+
+    private void wakeOthers(boolean repeats) {
+        for (int to = 0; to < place.n() && decision == null; to++) {
+            if (to == place.self() || inbox.has(to)) {
+                continue;
+            }
+            if (offer != null) {
+                effects.send(to, new LogMessage.Offer(place.slot(), offer), ticket, false);
+            }
+            if (repeats) {
+                repeatTo(to);
+            }
+            effects.send(to, new LogMessage.Wake(place.slot(), lastRound()), ticket, false);
+        }
+    }
+
+    private void repeatTo(int to) {
+        for (Sent each : sent) {
+            if (each.to() == to) {
+                effects.send(to, each.message(), ticket, false);
+            }
+        }
+    }
+
+    /** Executes the rounds before this one with what it has, and sends nothing in those that it has not entered. */
+    private void skipTo(int round) {
+        while (process.round() < round && decision == null) {
+            close();
+        }
+    }
+
+    /** Executes rounds until it has to wait, stores the state, and releases what was sent. */
+    private void run(boolean proposesBeforeSync) {
+        while (entered || process.round() / protocol.rounds() <= phase) {
+            if (!entered) {
+                enter();
+            }
+            if (decision != null || !process.enough(inbox.mailbox())) {
+                break;
+            }
+            close();
+        }
+        if (mustStore) {
+            mustStore = false;
+            stored = process.round();
+            ticket = effects.store(process);
+        }
+        for (; released < sent.size(); released++) {
+            Sent each = sent.get(released);
+            int round = each.message().round();
+            long after = proposesBeforeSync && protocol.isFirstProposal(round) ? 0 : ticket;
+            effects.send(each.to(), each.message(), after, protocol.onlyAnnounces(round));
+        }
+    }
+
+    private void enter() {
+        int round = process.round();
+        entered = true;
+        outbox.clear();
+        process.send(outbox);
+        if (outbox.isSilent()) {
+            return;
+        }
+        mustStore |= !protocol.onlyAnnounces(round) || !protocol.isImplied(round, stored);
+        for (int to = 0; to < place.n(); to++) {
+            Object payload = outbox.to(to);
+            if (payload != null && to == place.self()) {
+                inbox.put(to, payload);
+            } else if (payload != null) {
+                sent.add(new Sent(to, new LogMessage.RoundMessage(place.slot(), round, payload)));
+            }
+        }
+    }
+
+    private void close() {
+        check(decision == null, "the process goes on after its decision");
+        int round = process.round();
+        process.update(inbox.mailbox());
+        if (observer != null) {
+            observer.closed(place.log(), place.slot(), place.self(), round, inbox.heard(), protocol.state(process));
+        }
+        inbox.clear();
+        entered = false;
+        decision = (LogBatch) process.output().orElse(null);
+        mustStore |= decision != null && !protocol.isImplied(round, stored);
+    }
+
+    private <P extends RoundProcess<?, ?>> void restore(ProcessHost<P> host, @Nullable Object[] state) {
+        protocol.fields(host).restore(host.process(), state);
+    }
+
+    /** The round that it is in, or the last of the phase that it has finished. */
+    public int lastRound() {
+        return Math.min(process.round(), (phase + 1) * protocol.rounds() - 1);
+    }
+
+    /** Whether it has decided, or may still do so in the present phase. */
+    public boolean isRunning() {
+        return entered || decision != null;
+    }
+
+    private boolean isInOwnPhase() {
+        return entered && phase % place.n() == place.self();
+    }
+
+    /** What the protocol has decided here. It may be acted on once the {@link #ticket} is durable. */
+    public @Nullable LogBatch decision() {
+        return decision;
+    }
+
+    /** The ticket of the last stored state. */
+    public long ticket() {
+        return ticket;
+    }
+}

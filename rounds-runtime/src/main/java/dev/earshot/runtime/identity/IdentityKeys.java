@@ -1,0 +1,37 @@
+package dev.earshot.runtime.identity;
+
+import java.util.List;
+
+/** The keys of the entries of an identity. Journals store them, so none changes its spelling or meaning. */
+final class IdentityKeys {
+    static final String GROUP = "group";
+    static final String N = "n";
+    static final String GROUPS = "groups";
+    static final String ALGORITHM = "algorithm";
+    static final String VALUES = "values";
+    static final String PARAMETERS = "parameters";
+    static final String REVISION = "revision";
+    static final String COMPATIBLE_FROM = "compatible-from";
+    static final String CLASSES = "classes";
+    static final String TEXT = "text";
+    static final String STATE = "state";
+    static final String MESSAGES = "messages";
+    static final String INPUT = "input";
+    static final String RESULT = "result";
+    /** The hashes of the frozen runs. Another recipe gets another key, and is stored beside this one. */
+    static final String BEHAVIOUR = "behaviour-1";
+    /** Why an identity has no such hashes. */
+    static final String NO_BEHAVIOUR = "no-behaviour";
+    /** The name of a {@linkplain SealedCaseOrder sealed type} with similar cases in the algorithm; absent if it has none. */
+    static final String SEALED_IN_ALGORITHM = "sealed-in-algorithm";
+    /** The name of a sealed type with similar cases in the value type; absent if it has none. */
+    static final String SEALED_IN_VALUES = "sealed-in-values";
+    /** The names of the rounds of a phase, for messages only. */
+    static final String ROUNDS = "rounds";
+
+    /** Those that every identity has, even one that is only an owner text. */
+    static final List<String> REQUIRED =
+            List.of(GROUP, N, GROUPS, ALGORITHM, VALUES, PARAMETERS, REVISION, COMPATIBLE_FROM, CLASSES, TEXT);
+
+    private IdentityKeys() {}
+}

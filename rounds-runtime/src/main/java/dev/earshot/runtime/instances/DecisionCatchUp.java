@@ -1,0 +1,237 @@
+package dev.earshot.runtime.instances;
+
+import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.wire.CatchUpMessage;
+import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Learns the results that a member has missed in group 0, and finds the instances that its peers have lost. Questions
+ * and answers follow from the journals alone, so no restart or lost frame hides an instance.
+ *
+ * <p>A member has instances 1 to 10, and asks about all others. Its peers have decided up to 100, and retain the last
+ * 64 results. It learns 37 to 100, and its {@link InstanceHistory} has 11 to 36 as lost.
+ */
+public final class DecisionCatchUp {
+    private static final long SECOND = 1_000_000_000;
+    private static final long ANSWER_PATIENCE = 5 * SECOND;
+    private static final long STALLED = 10 * SECOND;
+    private static final int MOST_RESULTS = 256;
+    private static final int MOST_ANSWERED_RUNS = 4096;
+    private static final int MOST_UNASKED_RUNS = 2048;
+
+    /** The rest of the member. */
+    public interface Host {
+        /** The version of the wire with the peer; 0 until they have met. */
+        int wire(int peer);
+
+        /** Returns false if no frame can hold the part. */
+        boolean send(int to, CatchUpMessage part);
+
+        void learn(int from, long instance, Object result);
+    }
+
+    private record Received(int from, CatchUpMessage part) {}
+
+    private final PidSet peers;
+    private final boolean tells;
+    private final boolean needsMajority;
+    private final InstanceHistory history;
+    private final OpenInstances<?> undecided;
+    private final Host host;
+    private final List<Received> received = new ArrayList<>();
+    private final Map<Integer, CatchUpMessage.Answer> answers = new TreeMap<>();
+
+    /** When each peer that owes an answer was asked, or has last sent a result. */
+    private final Map<Integer, Long> answering = new TreeMap<>();
+
+    /** The instances that had ended here at the last sample, and at the one before. */
+    private InstanceSet endedLately = InstanceSet.exact();
+
+    private InstanceSet endedLongAgo = InstanceSet.exact();
+    private long nextSample = Long.MIN_VALUE;
+    private boolean asks;
+    private long nextQuestion = Long.MIN_VALUE;
+    private long waitingSince;
+    private int runsAsked;
+    private int learned;
+
+    /**
+     * @param tells whether the result of one process stands for all
+     * @param needsMajority false if each side of a partition may go on deciding
+     */
+    public DecisionCatchUp(
+            PidSet peers,
+            boolean tells,
+            boolean needsMajority,
+            InstanceHistory history,
+            OpenInstances<?> undecided,
+            Host host) {
+        this.peers = peers;
+        this.tells = tells;
+        this.needsMajority = needsMajority;
+        this.history = history;
+        this.undecided = undecided;
+        this.host = host;
+    }
+
+    /** Until this is called, the member only answers. */
+    public void start() {
+        asks = true;
+    }
+
+    public void receive(int from, CatchUpMessage part) {
+        received.add(new Received(from, part));
+    }
+
+    /** Call this after the proposals of a turn, so that learned instances take no place from them. */
+    public void tick(PidSet suspected, long now) {
+        Map<Integer, InstanceSet> questions = new TreeMap<>();
+        boolean answered = false;
+        for (Received it : received) {
+            if (it.part() instanceof CatchUpMessage.Question question) {
+                questions.put(it.from(), question.missing());
+            } else if (it.part() instanceof CatchUpMessage.Answer answer) {
+                waitingSince = answers.isEmpty() ? now : waitingSince;
+                answers.put(it.from(), answer);
+                answering.remove(it.from());
+                answered = true;
+            } else if (it.part() instanceof CatchUpMessage.Result result && tells && result.value() != null) {
+                answering.put(it.from(), now);
+                waitingSince = answers.containsKey(it.from()) ? waitingSince : now;
+                if (!history.known.contains(result.instance(), result.instance())) {
+                    learned++;
+                    host.learn(it.from(), result.instance(), result.value());
+                }
+            }
+        }
+        received.clear();
+        questions.forEach(this::answer);
+        boolean due = now >= nextQuestion
+                || (learned >= MOST_RESULTS && answered)
+                || history.known.runs() - runsAsked > MOST_UNASKED_RUNS;
+        if (due) {
+            ask(now);
+        }
+        if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
+            settle();
+        }
+    }
+
+    private void ask(long now) {
+        nextQuestion = now + SECOND;
+        learned = 0;
+        runsAsked = history.coarsen();
+        history.stalled = undecided(
+                it -> now - it.since > STALLED && history.machine.get().isDeserted(it.name.instance()));
+        if (!tells && now >= nextSample) {
+            nextSample = now + STALLED;
+            endedLongAgo = endedLately;
+            endedLately = history.known.without(undecided(it -> true));
+        }
+        history.revision++;
+        // a question that overtakes an answer would queue the same results again
+        answering.values().removeIf(since -> now - since >= SECOND);
+        for (Pid peer : peers) {
+            if (asks
+                    && host.wire(peer.index()) >= CatchUpMessage.SINCE
+                    && answering.putIfAbsent(peer.index(), now) == null) {
+                host.send(peer.index(), new CatchUpMessage.Question(history.missing()));
+            }
+        }
+    }
+
+    private InstanceSet undecided(Predicate<UndecidedInstance<?>> chosen) {
+        InstanceSet set = InstanceSet.exact();
+        undecided.values().stream()
+                .filter(it -> it.name.group() == 0 && chosen.test(it))
+                .forEach(it -> set.add(it.name.instance(), it.name.instance()));
+        return set;
+    }
+
+    private void answer(int to, InstanceSet missing) {
+        MemberMachine<?> machine = history.machine.get();
+        InstanceSet known = missing.and(history.known);
+        InstanceSet held = undecided(it -> true).and(known).without(history.stalled);
+        InstanceSet ended = known.without(held);
+        Map<Long, Object> results = ended.runs() == 0 ? Map.of() : machine.results();
+        int left = MOST_RESULTS;
+        for (var result : results.entrySet()) {
+            long instance = result.getKey();
+            if (ended.contains(instance, instance)) {
+                // a result among the undecided is not durable yet
+                boolean later = left-- <= 0 || undecided.get(new InstanceId(0, instance)) != null;
+                if (tells
+                        ? later || host.send(to, new CatchUpMessage.Result(instance, result.getValue()))
+                        : awaitsLatecomer(instance)) {
+                    held.add(instance, instance);
+                }
+            }
+        }
+        InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
+        host.send(
+                to,
+                new CatchUpMessage.Answer(
+                        held.coarsen(MOST_ANSWERED_RUNS), forgotten, history.barred, machine.usedUpTo()));
+    }
+
+    /** An instance whose result cannot be told may linger for ever, so a peer gets a limited time to take part. */
+    private boolean awaitsLatecomer(long instance) {
+        return history.machine.get().machine(instance).isPresent() && !endedLongAgo.contains(instance, instance);
+    }
+
+    private boolean awaitsAnswer(PidSet suspected, long now) {
+        return now - waitingSince < ANSWER_PATIENCE
+                && peers.stream()
+                        .filter(it -> !answers.containsKey(it.index()) && !suspected.contains(it))
+                        .anyMatch(it -> host.wire(it.index()) == 0 || host.wire(it.index()) >= CatchUpMessage.SINCE);
+    }
+
+    /** The instances from which some peers are barred who, with the silent ones, are enough to decide. */
+    private InstanceSet barredAtQuorum() {
+        int fewest = needsMajority ? Math.max(1, answers.size() - (peers.size() - 2) / 2) : 1;
+        InstanceSet[] atMoreThan = new InstanceSet[fewest];
+        Arrays.setAll(atMoreThan, count -> InstanceSet.exact());
+        for (CatchUpMessage.Answer answer : answers.values()) {
+            for (int count = atMoreThan.length - 1; count >= 0; count--) {
+                atMoreThan[count].addAll(count == 0 ? answer.barred() : atMoreThan[count - 1].and(answer.barred()));
+            }
+        }
+        return atMoreThan[atMoreThan.length - 1];
+    }
+
+    /** An instance that no peer holds is lost if one has forgotten it, or a quorum may have. */
+    private void settle() {
+        InstanceSet missing = history.missing();
+        InstanceSet unheld = missing;
+        InstanceSet unused = missing;
+        long floor = history.machine.get().usedUpTo();
+        for (CatchUpMessage.Answer answer : answers.values()) {
+            unheld = unheld.without(answer.held());
+            unused = unused.without(answer.held()).without(answer.forgotten());
+            floor = Math.min(floor, answer.floor());
+        }
+        unused = unused.without(barredAtQuorum());
+        history.doubted = unheld.without(unused);
+        if (!tells) {
+            // a peer that still runs such an instance may never finish, and could not tell its result
+            answers.values().forEach(answer -> history.doubted.addAll(missing.and(answer.forgotten())));
+        }
+        if (answers.size() == peers.size()) {
+            history.known.addAll(history.doubted);
+        }
+        if (needsMajority ? 2 * answers.size() >= peers.size() : answers.size() == peers.size()) {
+            InstanceSet open = history.missing().without(unused);
+            history.checked = Math.max(history.checked, open.runs() == 0 ? floor : Math.min(floor, open.first(0) - 1));
+        }
+        history.revision++;
+        answers.clear();
+    }
+}

@@ -1,0 +1,4 @@
+package dev.earshot.runtime.instances;
+
+/** An instance of a group. */
+public record InstanceId(int group, long instance) {}

@@ -1,0 +1,78 @@
+package dev.earshot.runtime.node;
+
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.journal.JournalCodecs;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all members of a group have in common, with everything that is costly to derive from the algorithm. Machines
+ * that share a blueprint must run on one thread.
+ *
+ * @param <P> the process
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class GroupDefinition<P extends RoundProcess<?, ?>> {
+    final int n;
+    final int groups;
+    final Protocol<P> protocol;
+    final Wire wire;
+    final int version;
+    private final Class<?> values;
+    private @Nullable JournalCodecs codecs;
+
+    /**
+     * For this many groups of the same n members.
+     *
+     * @param values what the type parameter of the algorithm stands for
+     * @param delays whether messages carry injected delays, as between members with a {@link Probe}
+     * @throws dev.earshot.specs.ProtocolException if inputs, messages or results cannot be written as bytes
+     */
+    public GroupDefinition(String name, int n, int groups, Protocol<P> protocol, Class<?> values, boolean delays) {
+        this(Identity.of(name, n, groups, protocol, values), n, groups, protocol, values, delays);
+    }
+
+    /** For this many groups of the same n members, with an identity that is made already. */
+    public GroupDefinition(
+            Identity identity, int n, int groups, Protocol<P> protocol, Class<?> values, boolean delays) {
+        this.n = n;
+        this.groups = groups;
+        this.protocol = protocol;
+        this.wire = new Wire(identity, n, groups, protocol, values, delays);
+        this.values = values;
+        this.version = Wire.LATEST;
+    }
+
+    private GroupDefinition(GroupDefinition<P> other, int version) {
+        this.n = other.n;
+        this.groups = other.groups;
+        this.protocol = other.protocol;
+        this.wire = other.wire;
+        this.values = other.values;
+        this.version = version;
+    }
+
+    /** A copy for members that speak no version of the wire above this one, as those of an earlier release. */
+    public GroupDefinition<P> speaking(int highest) {
+        return new GroupDefinition<>(this, highest);
+    }
+
+    /** Made on demand, since a member without a journal may have states that cannot be stored. */
+    JournalCodecs codecs() {
+        if (codecs == null) {
+            codecs = JournalCodecs.of(protocol, values);
+        }
+        return codecs;
+    }
+
+    /** The binary form of frames, requests and replies. */
+    public Wire wire() {
+        return wire;
+    }
+}

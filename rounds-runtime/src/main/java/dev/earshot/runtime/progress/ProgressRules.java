@@ -1,0 +1,94 @@
+package dev.earshot.runtime.progress;
+
+import dev.earshot.runtime.policy.CatchUp;
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.SynchronisedTimeouts;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.specs.ProcessHost.Coordinators;
+import dev.earshot.specs.RoundPredicate;
+import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.lockstep.Protocol;
+
+/**
+ * The progress rules that follow from an algorithm and a policy.
+ *
+ * @param timing which rounds are timed
+ * @param isFormer whether the rules are those of release 0.5.0, or a script closes the rounds
+ * @param isSynchronous whether a late message can make the algorithm's result wrong
+ * @param liars how many of the others may lie about their rounds and results
+ */
+public record ProgressRules(int n, Timing timing, boolean isFormer, boolean isSynchronous, int liars) {
+    /** Which rounds are timed. */
+    public enum Timing {
+        /** None: the policy has chosen other rules. */
+        NEVER,
+        /** Those in {@link TimedPhaseSchedule}, once an instance has taken too long. */
+        AS_FALLBACK,
+        /** All, on the clocks of {@link SynchronousRounds}. */
+        ALWAYS
+    }
+
+    /** The rules for a process that follows a script. */
+    public static ProgressRules scripted(int n) {
+        return new ProgressRules(n, Timing.NEVER, true, false, 0);
+    }
+
+    /** The rules for a group of n. */
+    public static ProgressRules of(Protocol<?> protocol, int n, RoundPolicy policy) {
+        TimeoutPolicy timeouts =
+                policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
+        boolean synchronous = protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS;
+        return timeouts instanceof LegacyRuleTimeouts
+                ? new ProgressRules(n, Timing.NEVER, true, synchronous, 0)
+                : new ProgressRules(n, timing(policy, synchronous), false, synchronous, liars(protocol, n));
+    }
+
+    private static Timing timing(RoundPolicy policy, boolean synchronous) {
+        if (policy.timeouts() instanceof SynchronisedTimeouts
+                || !policy.catchUp().equals(CatchUp.swift())) {
+            return Timing.NEVER;
+        }
+        return switch (policy.closing().rule()) {
+            case ENOUGH, ALL -> synchronous ? Timing.ALWAYS : Timing.AS_FALLBACK;
+            case TIMEOUT_ONLY -> synchronous ? Timing.ALWAYS : Timing.NEVER;
+            case COORDINATOR, FIRST, MORE_THAN -> synchronous ? Timing.NEVER : Timing.AS_FALLBACK;
+        };
+    }
+
+    /** The largest number of liars, or of altered messages to one process, that an assumption allows. */
+    public static <P extends RoundProcess<?, ?>> int liars(Protocol<P> protocol, int n) {
+        int most = 0;
+        for (Spec.Assumption<P> assumption : protocol.spec().assumptions()) {
+            var bound = assumption
+                    .named()
+                    .filter(ProgressRules::boundsLiars)
+                    .flatMap(it -> it.form().number());
+            if (bound.isPresent()) {
+                P process = protocol.host(n, Pid.of(0), Coordinators.rotating(n), Coins.none())
+                        .process();
+                most = Math.max(most, bound.get().of(process));
+            }
+        }
+        return Math.min(most, n - 1);
+    }
+
+    /** The numbers of the other predicates on altered messages are lower bounds on what arrives unaltered. */
+    private static boolean boundsLiars(RoundPredicate<?> predicate) {
+        return predicate.isAboutAltered()
+                && (predicate.toleratesLoss() || predicate.form().dependsOn() == DependsOn.ALIVE);
+    }
+
+    /** So many processes include more honest ones than there are liars, if the honest ones are that many. */
+    public int quorum() {
+        return Math.min(2 * liars + 1, n - liars);
+    }
+
+    /** Whether every round says to whom it sends nothing, so that silence is not taken for a crash. */
+    public boolean announcesAlways() {
+        return isSynchronous && !isFormer;
+    }
+}

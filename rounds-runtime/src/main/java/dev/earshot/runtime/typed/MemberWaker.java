@@ -1,0 +1,85 @@
+package dev.earshot.runtime.typed;
+
+import akka.actor.Cancellable;
+import akka.actor.DeadLetterSuppression;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import dev.earshot.runtime.typed.MemberBehavior.Command;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks a member for a turn. The message carries nothing, so one that outlives a restart is harmless. One that a bounded
+ * mailbox drops is made up for within a second.
+ */
+final class MemberWaker<I, O> {
+    record Wake<I, O>() implements Command<I, O>, DeadLetterSuppression {}
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final ActorContext<Command<I, O>> context;
+    private final ActorRef<Command<I, O>> member;
+    private final AtomicBoolean sent = new AtomicBoolean();
+    private final Cancellable retries;
+    private volatile long due = Long.MAX_VALUE;
+    private @Nullable Cancellable timer;
+
+    MemberWaker(ActorContext<Command<I, O>> context) {
+        this.context = context;
+        this.member = context.getSelf();
+        this.retries = context.getSystem()
+                .scheduler()
+                .scheduleWithFixedDelay(RETRY, RETRY, this::retry, context.getExecutionContext());
+    }
+
+    private void retry() {
+        if (sent.get()) {
+            member.tell(new Wake<>());
+        }
+    }
+
+    /** Asks for a turn after the commands that wait now. Any thread may call this. */
+    void wake() {
+        if (!sent.getAndSet(true)) {
+            member.tell(new Wake<>());
+        }
+    }
+
+    /** Asks for a turn after what else waits for the dispatcher, so that the turn takes a burst of proposals whole. */
+    void wakeAfterOthers() {
+        if (!sent.getAndSet(true)) {
+            context.getExecutionContext().execute(() -> member.tell(new Wake<>()));
+        }
+    }
+
+    void woken() {
+        sent.set(false);
+    }
+
+    /** Asks for a turn at this time of {@link System#nanoTime}, unless an earlier one is scheduled. */
+    void wakeAt(long time) {
+        if (time < due) {
+            cancelTimer();
+            due = time;
+            Duration delay = Duration.ofNanos(Math.max(0, time - System.nanoTime()));
+            timer = context.getSystem().scheduler().scheduleOnce(delay, this::expired, context.getExecutionContext());
+        }
+    }
+
+    private void expired() {
+        due = Long.MAX_VALUE;
+        wake();
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    void close() {
+        retries.cancel();
+        cancelTimer();
+    }
+}

@@ -1,0 +1,460 @@
+package dev.earshot.runtime.wire;
+
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which peers a member listens to, and in which instances it may speak. It owns no clock, thread or socket.
+ *
+ * <p><b>Who speaks.</b> A member sends each other one a token. Only that process reads what is sent to it, so a frame
+ * with its token is from it.
+ *
+ * <p><b>Who has forgotten.</b> A journal begins with a random incarnation. A member stores the incarnation of every
+ * other member. When it meets a new one, it retires the old one for good, and names the instances that it has heard of.
+ * A new incarnation is admitted when <em>all</em> others have named theirs, since any of them may have counted a vote
+ * of the old one. It takes part in none of those.
+ *
+ * <p><b>Who went back.</b> On wire 2 a member also stores a mark of each other one's journal, and listens only to the
+ * start that the mark names. It shows the mark in its hellos. A member that has started again confirms that its journal
+ * has that point, and only then the other adopts the new start. If the journal lacks it, the member stops for good. A
+ * sound journal has every point that it ever had, so no delay of a hello can stop its member.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class PeerAdmission {
+    /** The floor of an incarnation that is retired. */
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private static final class Link {
+        long incarnation;
+        InstanceSet demanded = new InstanceSet();
+        List<Long> retired = List.of();
+        /** How far the other's journal has come; none while the two speak wire 1. */
+        JournalPoint mark = JournalPoint.NONE;
+        /** The answer to the mark that the other has shown last. */
+        Optional<JournalPoint> confirmed = Optional.empty();
+
+        Token given = Token.NONE;
+        Token taken = Token.NONE;
+        /** The highest version of both, unless the other speaks only wire 1. */
+        int version = 2;
+        /** Whether the other has accepted this incarnation, and on wire 2 this start. */
+        boolean accepted;
+
+        boolean helloDue;
+        /**
+         * For a hello that is not believed. It goes to the address of the claimed sender, so a stranger learns nothing.
+         */
+        @Nullable
+        Answer answer;
+    }
+
+    private record Answer(Token shown, long accepted, long floor) {}
+
+    private final int self;
+    private final String text;
+    /** Null if the member speaks only wire 1. */
+    private final @Nullable Identity identity;
+
+    private final RandomGenerator random;
+    private final Consumer<String> notices;
+    private final Link[] links;
+    private final long incarnation;
+    private final JournalLineage lineage;
+    private final InstanceSet barred;
+    private PidSet silent = PidSet.empty();
+    private String wentBack;
+    private boolean admitted;
+    private boolean unkept;
+
+    /**
+     * Of one process in a group of n.
+     *
+     * @param text its identity on wire 1
+     * @param identity its identity on wire 2; null if it speaks only wire 1
+     * @param kept what {@link #state} gave last; empty for a new incarnation
+     * @param position at which its journal was opened
+     * @param first whether the operator says that this process has never run; then it waits for nobody
+     * @param random an unpredictable source of randomness
+     */
+    public PeerAdmission(
+            int n,
+            int self,
+            String text,
+            @Nullable Identity identity,
+            byte[] kept,
+            long position,
+            boolean first,
+            RandomGenerator random,
+            Consumer<String> notices) {
+        this.self = self;
+        this.text = text;
+        this.identity = identity;
+        this.random = random;
+        this.notices = notices;
+        this.links = new Link[n];
+        AdmissionState old = kept.length == 0 ? null : AdmissionState.read(kept);
+        List<Long> confirmedIn = new ArrayList<>(Collections.nCopies(n, 0L));
+        for (int q = 0; q < n; q++) {
+            Link link = new Link();
+            links[q] = link;
+            link.given = Token.random(random);
+            if (old != null) {
+                AdmissionState.Peer peer = old.peers().get(q);
+                link.incarnation = peer.incarnation();
+                link.demanded = peer.demanded();
+                link.retired = peer.retired();
+                link.mark = identity == null ? JournalPoint.NONE : peer.mark();
+                confirmedIn.set(q, peer.confirmedIn());
+            }
+        }
+        links[self].accepted = true;
+        this.incarnation = old == null ? random.nextLong() | 1 : old.incarnation();
+        this.lineage = new JournalLineage(
+                old == null ? List.of() : old.starts(), confirmedIn, position, random.nextLong() | 1);
+        this.barred = old == null ? new InstanceSet() : old.barred();
+        this.wentBack = old == null ? "" : old.wentBack();
+        this.admitted = old != null || first || n == 1;
+        this.unkept = true;
+    }
+
+    /** Whether it may take part in instances. */
+    public boolean isAdmitted() {
+        return admitted;
+    }
+
+    /** It takes no part in the instances up to this one that others had heard of when it was admitted. */
+    public long floor() {
+        return barred.frontier();
+    }
+
+    /**
+     * The instances in which it takes no part.
+     */
+    public InstanceSet barred() {
+        return barred.copy();
+    }
+
+    /** Whether a frame with this token is from that process. */
+    public boolean proves(int from, Token token) {
+        return from != self && links[from].given.matches(token);
+    }
+
+    /** Whether the two have accepted each other, so that messages may go there. */
+    public boolean isLinked(int process) {
+        return links[process].accepted;
+    }
+
+    /**
+     * The version of the wire that it speaks with the process.
+     */
+    public int version(int process) {
+        return links[process].mark.id() == 0 ? 1 : links[process].version;
+    }
+
+    /** The token that frames for the process must carry. */
+    public Token token(int to) {
+        return links[to].taken;
+    }
+
+    /**
+     * What frames of wire 2 say of this member's journal.
+     */
+    public JournalStamp stamp() {
+        return new JournalStamp(lineage.current().id(), lineage.current().position());
+    }
+
+    /**
+     * A frame without a hello came, with the right token. Returns whether it is of the start that this member listens
+     * to, and if so remembers how far that one's journal has come.
+     *
+     * @param stamp null on wire 1
+     */
+    public boolean listensTo(int from, @Nullable JournalStamp stamp) {
+        Link link = links[from];
+        if (link.mark.id() != (stamp == null ? 0 : stamp.id())) {
+            return false;
+        }
+        if (stamp != null && stamp.position() > link.mark.position()) {
+            link.mark = link.mark.at(stamp.position());
+        }
+        return true;
+    }
+
+    /**
+     * A hello came.
+     *
+     * @param trailer null if the sender speaks only wire 1
+     * @param heard the instances that this member has heard of
+     * @return whether it is of the process and the start that this member listens to
+     * @throws RefusedException if this member must stop
+     */
+    public boolean hello(int from, Token token, Frame.Hello hello, @Nullable HelloTrailer trailer, InstanceSet heard) {
+        Link link = links[from];
+        HelloTrailer more = identity == null ? null : trailer;
+        if (!proves(from, token)) {
+            link.answer = new Answer(hello.offered(), 0, 0);
+            return false;
+        }
+        if (!fits(from, hello, more)) {
+            return false;
+        }
+        boolean known = hello.incarnation() == link.incarnation;
+        // a start of wire 1 cannot open a journal that has spoken wire 2, so it has an older copy
+        if (hello.incarnation() == 0
+                || link.retired.contains(hello.incarnation())
+                || (known && more == null && link.mark.id() != 0)) {
+            link.answer = new Answer(hello.offered(), hello.incarnation(), NEVER);
+            return false;
+        }
+        if (hello.accepted() == incarnation && hello.floor() == NEVER) {
+            throw replaced(from);
+        }
+        JournalPoint remembered =
+                more != null && more.rememberedOf() == incarnation ? more.remembered() : JournalPoint.NONE;
+        if (more != null) {
+            confirm(from, remembered);
+        }
+        if (!known) {
+            meet(from, hello.incarnation(), heard);
+        }
+        if (more != null && !adopts(from, more)) {
+            link.answer = new Answer(hello.offered(), link.incarnation, link.demanded.highest());
+            return false;
+        }
+        if (more != null) {
+            link.version = Math.min(Wire.LATEST, more.version());
+        }
+        link.helloDue |= !link.taken.matches(hello.offered());
+        link.taken = hello.offered();
+        if (more != null && remembered.id() != lineage.current().id()) {
+            // the other waits for the confirmation
+            link.helloDue = true;
+        } else if (hello.accepted() == incarnation) {
+            accepted(from, more == null ? InstanceSet.upTo(hello.floor()) : more.demanded());
+        }
+        return true;
+    }
+
+    private boolean fits(int from, Frame.Hello hello, @Nullable HelloTrailer trailer) {
+        Optional<String> difference = difference(from, hello, trailer);
+        if (difference.isPresent() && !admitted) {
+            throw new RefusedException(difference.get());
+        }
+        difference.ifPresent(it -> notices.accept("refuses p" + from + ": " + it));
+        return difference.isEmpty();
+    }
+
+    private Optional<String> difference(int from, Frame.Hello hello, @Nullable HelloTrailer trailer) {
+        if (trailer == null ? hello.identity().equals(text) : trailer.identity().equals(identity)) {
+            return Optional.empty();
+        }
+        if (identity == null) {
+            return Optional.of("p" + from + " runs " + hello.identity() + ", and p" + self + " runs " + text
+                    + "; give all members the same file and the same classes");
+        }
+        Optional<String> difference;
+        try {
+            difference = trailer == null
+                    ? Greeting.differenceOnWire1(identity, Identity.ofText(hello.identity()))
+                    : identity.difference(trailer.identity());
+        } catch (MalformedException e) {
+            difference = Optional.of(String.valueOf(e.getMessage()));
+        }
+        return difference.map(it -> "p" + from + " does not fit: " + it);
+    }
+
+    /** Checks that this journal has the point that the other remembers of it. */
+    private void confirm(int from, JournalPoint remembered) {
+        links[from].confirmed = lineage.confirm(from, remembered);
+        if (links[from].confirmed.isEmpty()) {
+            wentBack = "p" + from + " has seen it at " + remembered + ", which it lacks";
+            unkept = true;
+            throw new RefusedException(wentBack().orElseThrow());
+        }
+        unkept |= lineage.confirmedTo(from);
+    }
+
+    /**
+     * Why this member must not run with its journal, and what to do; empty unless a peer has shown that it went back.
+     */
+    public Optional<String> wentBack() {
+        return wentBack.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the journal of p" + self + " went back: " + wentBack
+                        + "; it is an older copy, or its disk has lost writes, so p" + self
+                        + " could vote twice; start p" + self + " with its latest journal, or else move this one away"
+                        + " and start without --first-start: p" + self + " then joins as a new process");
+    }
+
+    /** Whether the hello is of the start that this member listens to. A confirmation of the mark makes it so. */
+    private boolean adopts(int from, HelloTrailer trailer) {
+        Link link = links[from];
+        JournalPoint journal = trailer.journal();
+        if (journal.id() != link.mark.id()) {
+            if (trailer.confirmed().filter(it -> it.covers(link.mark)).isEmpty()) {
+                return false;
+            }
+            link.mark = journal;
+            link.accepted = false;
+            link.helloDue = true;
+            unkept = true;
+            Optional.ofNullable(identity)
+                    .flatMap(own -> own.note(trailer.identity()))
+                    .ifPresent(note -> notices.accept("notes that p" + from + " " + note));
+        }
+        return listensTo(from, new JournalStamp(journal.id(), journal.position()));
+    }
+
+    private void meet(int from, long other, InstanceSet heard) {
+        Link link = links[from];
+        List<Long> retired = new ArrayList<>(link.retired);
+        if (link.incarnation != 0) {
+            retired.add(link.incarnation);
+            notices.accept("meets a new p" + from + ", which has no earlier journal");
+        }
+        link.incarnation = other;
+        link.retired = retired;
+        link.demanded = new InstanceSet();
+        if (!retired.isEmpty()) {
+            link.demanded.addAll(barred);
+            link.demanded.addAll(heard);
+        }
+        link.mark = JournalPoint.NONE;
+        // what an earlier incarnation has sent may be on its way
+        link.given = Token.random(random);
+        link.answer = null;
+        link.accepted = false;
+        link.helloDue = true;
+        unkept = true;
+    }
+
+    private void accepted(int from, InstanceSet demanded) {
+        if (admitted && !barred.containsAll(demanded)) {
+            throw replaced(from);
+        }
+        barred.addAll(demanded);
+        links[from].helloDue |= !links[from].accepted;
+        links[from].accepted = true;
+        admitted = admitted || Stream.of(links).allMatch(link -> link.accepted);
+    }
+
+    private RefusedException replaced(int witness) {
+        return new RefusedException(
+                "p" + witness + " has known p" + self + " with another journal, so this one may lack what p" + self
+                        + " has promised; move it away and start without --first-start: p" + self
+                        + " then joins as a new process");
+    }
+
+    /**
+     * The state that must be durable before any frame is sent. Empty before admission, since until then the member has
+     * heard of nobody.
+     */
+    public Optional<byte[]> toKeep() {
+        if (!needsSync()) {
+            return Optional.empty();
+        }
+        unkept = false;
+        return Optional.of(state());
+    }
+
+    /**
+     * Whether {@link #toKeep} has something.
+     */
+    public boolean needsSync() {
+        return admitted && unkept;
+    }
+
+    /**
+     * The state with the latest marks. They need no sync of their own, but belong in every sync: then a member that has
+     * acted on a message remembers the point of the journal from which it came.
+     */
+    public byte[] state() {
+        List<AdmissionState.Peer> peers = new ArrayList<>();
+        for (int q = 0; q < links.length; q++) {
+            Link it = links[q];
+            peers.add(
+                    new AdmissionState.Peer(it.incarnation, it.demanded, it.retired, it.mark, lineage.confirmedIn(q)));
+        }
+        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers).bytes(identity != null);
+    }
+
+    /**
+     * The journal is durable up to this position.
+     */
+    public void synced(long position) {
+        lineage.synced(position);
+    }
+
+    /**
+     * Hands over the hellos that are due, each with its destination.
+     *
+     * @param heartbeat whether all others are to get one
+     */
+    public void speak(boolean heartbeat, ObjIntConsumer<Frame> send) {
+        for (int q = 0; q < links.length; q++) {
+            Link link = links[q];
+            if (q != self && link.answer != null) {
+                send.accept(frame(link, link.answer.shown(), link.answer.accepted(), link.answer.floor()), q);
+            }
+            if (q != self && (heartbeat || link.helloDue)) {
+                send.accept(frame(link, link.taken, link.incarnation, link.demanded.highest()), q);
+            }
+            link.answer = null;
+            link.helloDue = false;
+        }
+    }
+
+    /**
+     * The process is to get a hello at the next {@link #speak}.
+     */
+    public void greet(int process) {
+        links[process].helloDue = true;
+    }
+
+    /** Its hellos are to say that it has not heard these for long. The others learn of a change at once. */
+    public void reportSilent(PidSet processes) {
+        if (!processes.equals(silent)) {
+            silent = processes;
+            for (int q = 0; q < links.length; q++) {
+                links[q].helloDue |= version(q) > 1;
+            }
+        }
+    }
+
+    private Frame frame(Link link, Token shown, long accepted, long floor) {
+        Frame.Hello hello = new Frame.Hello(link.given, text, incarnation, accepted, floor);
+        if (identity == null) {
+            return new Frame(self, shown, List.of(hello));
+        }
+        return new Frame(
+                self,
+                shown,
+                List.of(
+                        hello,
+                        new HelloTrailer(
+                                Wire.LATEST,
+                                identity,
+                                lineage.current(),
+                                link.incarnation,
+                                link.mark,
+                                link.confirmed,
+                                link.demanded,
+                                silent)));
+    }
+}

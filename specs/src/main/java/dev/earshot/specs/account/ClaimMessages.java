@@ -1,0 +1,75 @@
+package dev.earshot.specs.account;
+
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.loading.SpecificationLookup;
+import dev.earshot.specs.loading.UnreferencedSpecFinder;
+import dev.earshot.specs.loading.UnusedSpecifications;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What every command says in the same words about the claims that it checked. */
+public final class ClaimMessages {
+    private ClaimMessages() {}
+
+    /** The line for {@link OverallOutcome#NOTHING_CLAIMED}, with the likely slip and without a line break. */
+    public static String nothingClaimed(Protocol<?> protocol) {
+        return nothingClaimed(protocol.name(), slip(protocol).orElseGet(() -> advice(protocol)));
+    }
+
+    /** The line for {@link OverallOutcome#NOTHING_CLAIMED}, for the protocol of this name and with this advice. */
+    public static String nothingClaimed(String protocol, String advice) {
+        return "NOTHING CLAIMED  " + protocol + " has no claims, so nothing was verified; " + advice;
+    }
+
+    /** Where a protocol without claims has some that are not found, and what to do. */
+    public static Optional<String> slip(Protocol<?> protocol) {
+        return unused(protocol).slips().stream()
+                .findFirst()
+                .or(() -> UnreferencedSpecFinder.slips(protocol.type(), protocol.spec()).stream()
+                        .findFirst());
+    }
+
+    private static String advice(Protocol<?> protocol) {
+        return SpecificationLookup.all(protocol.type()).isEmpty()
+                ? "give " + protocol.type().getName() + " a nested Specification"
+                : "state an invariant, property, step, reachable state or termination in specify: premises do not count";
+    }
+
+    /** A note for each inherited specification that is overridden. */
+    public static List<String> replaced(Protocol<?> protocol) {
+        return unused(protocol).replaced().stream()
+                .map(type -> "the inherited claims of " + type.getName() + " are overridden, and not checked")
+                .toList();
+    }
+
+    /** The note of a search, which takes the assumptions for granted, if a condition is enforced. */
+    public static Optional<String> uncheckedEnforcement(Spec<?> spec) {
+        return spec.enforced()
+                .map(it -> "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions");
+    }
+
+    private static UnusedSpecifications unused(Protocol<?> protocol) {
+        return new UnusedSpecifications(protocol.type(), protocol.rounds(), protocol.spec());
+    }
+
+    /** The claims with the rounds that they are limited to, as in {@code agreement, locked (after Vote)}. */
+    public static String names(Spec<?> spec, Collection<String> claims) {
+        return claims.stream()
+                .map(claim -> rounds(spec, claim).isEmpty() ? claim : claim + " (" + rounds(spec, claim) + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The rounds that a claim is limited to, as in {@code after Vote} or {@code in Vote and Decide}; or empty. */
+    public static String rounds(Spec<?> spec, String claim) {
+        return spec.claims().stream()
+                .filter(it -> it.name().equals(claim) && !it.after().isEmpty())
+                .map(it -> it.after().stream()
+                        .map(Class::getSimpleName)
+                        .collect(Collectors.joining(" and ", it.kind() == Spec.Claim.Kind.STEP ? "in " : "after ", "")))
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,68 @@
+package dev.earshot.specs.loading;
+
+import dev.earshot.specs.ProtocolException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells a class file that was compiled against another version of what it uses from one that misses a library.
+ */
+@NullMarked
+public final class LinkageErrorAdvice {
+    /** These modules come as a whole, so a class that one of them lacks is not missing from the class path. */
+    private static final Pattern OF_EARSHOT = Pattern.compile("dev[./]earshot[./](specs|runtime|verifier)[./]\\S+");
+
+    private static final int MOST_CAUSES = 16;
+
+    private LinkageErrorAdvice() {}
+
+    /**
+     * The message for the user, if the throwable or one of its causes comes from a stale class file.
+     *
+     * @param subject what does not link, as in {@code class demo.Vote}
+     */
+    public static Optional<String> explain(String subject, Throwable thrown) {
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
+            if (isStale(cause)) {
+                String error = cause.toString().lines().findFirst().orElse("");
+                return Optional.of(subject + " was compiled against another version of Earshot or of a class that it"
+                        + " uses (" + error + "); compile it again");
+            }
+            cause = cause.getCause();
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The result of code that loads or runs a user's class.
+     *
+     * @throws ProtocolException if a class file is stale
+     */
+    public static <T> T linked(String subject, Supplier<T> use) {
+        try {
+            return use.get();
+        } catch (LinkageError | TypeNotPresentException | ProtocolException e) {
+            Optional<String> stale = explain(subject, e);
+            if (stale.isPresent()) {
+                throw new ProtocolException(stale.get(), e);
+            }
+            throw e;
+        }
+    }
+
+    /** What to append to the text of a throwable; empty unless it comes from a stale class file. */
+    public static String advice(Throwable thrown) {
+        return isStale(thrown) ? " (the class file was compiled against another version; compile it again)" : "";
+    }
+
+    private static boolean isStale(Throwable thrown) {
+        if (thrown instanceof NoClassDefFoundError || thrown instanceof ClassNotFoundException) {
+            return OF_EARSHOT.matcher(Objects.toString(thrown.getMessage())).matches();
+        }
+        return thrown instanceof IncompatibleClassChangeError || thrown instanceof VerifyError;
+    }
+}

@@ -1,0 +1,209 @@
+package dev.earshot.specs.loading;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/**
+ * Finds the specifications of a class that nothing uses: its constants and methods, and the classes in the same package
+ * and the same folder or jar. One that any class there uses may be meant for {@code Protocol.of}.
+ */
+public final class UnreferencedSpecFinder {
+    private static final String SUFFIX = ".class";
+
+    /** A sweep makes thousands of protocols of one class. */
+    private static final ClassValue<List<String>> FOUND = new ClassValue<>() {
+        @Override
+        protected List<String> computeValue(Class<?> process) {
+            return ClassOrigin.isOfCatalogue(process) ? List.of() : new UnreferencedSpecFinder(process).search();
+        }
+    };
+
+    private final Class<?> process;
+    private final List<Class<?>> subjects = new ArrayList<>();
+    private final Map<String, ConstantPool> pools = new TreeMap<>();
+    private final List<String> found = new ArrayList<>();
+
+    private UnreferencedSpecFinder(Class<?> process) {
+        this.process = process;
+        subjects.add(process);
+        // an algorithm that inherits the claims of another also inherits its slips
+        Class<?> type = process;
+        while (SpecificationLookup.nestedIn(type).isEmpty() && type.getSuperclass() != null) {
+            type = type.getSuperclass();
+            if (RoundProcess.class.isAssignableFrom(type)
+                    && !Modifier.isAbstract(type.getModifiers())
+                    && !ClassOrigin.isOfCatalogue(type)) {
+                subjects.add(type);
+            }
+        }
+    }
+
+    /** For each of them: what is wrong with it, and what to do. */
+    public static List<String> slips(Class<?> process, Spec<?> stated) {
+        return FOUND.get(process).stream()
+                .filter(name -> !UnusedSpecifications.hasStated(name, stated))
+                .map(name -> name + " is a specification that nothing uses; " + UnusedSpecifications.remedy(process))
+                .toList();
+    }
+
+    private List<String> search() {
+        subjects.forEach(subject -> ClassOrigin.location(subject).ifPresent(place -> read(place, subject)));
+        List<String> candidates = pools.entrySet().stream()
+                .filter(it -> subjects.stream().anyMatch(subject -> maySpecify(it.getValue(), subject)))
+                .map(Map.Entry::getKey)
+                .toList();
+        SpecificationLookup.all(process).forEach(type -> pools.putAll(UnusedSpecifications.reachedFrom(type)));
+        candidates.forEach(this::examine);
+        return found.stream().distinct().sorted().toList();
+    }
+
+    /** Whether a signature has the subject as the argument of a specification, or as a bound. */
+    private static boolean maySpecify(ConstantPool pool, Class<?> subject) {
+        String name = "L" + subject.getName().replace('.', '/');
+        return pool.mentions(UnusedSpecifications.SPEC)
+                && Stream.of("/Specification<", "/Spec<", ":")
+                        .anyMatch(before -> pool.mentions(before + name + ";") || pool.mentions(before + name + "<"));
+    }
+
+    /**
+     * Refuses a class that has one besides its claims.
+     *
+     * @throws ProtocolException naming it
+     */
+    public static void refuse(Class<?> process, Spec<?> stated) {
+        UnusedSpecifications.refuse(process, stated, slips(process, stated));
+    }
+
+    private void examine(String name) {
+        try {
+            Class<?> type = Class.forName(name, false, process.getClassLoader());
+            if (!hasOwner(type) && UnusedSpecifications.specifies(type, process) && !isCalled(type)) {
+                found.add(name);
+            }
+            if (subjects.stream().anyMatch(subject -> isPartOf(type, subject))) {
+                Stream.of(type.getDeclaredFields())
+                        .filter(field -> field.getType() == Specification.class
+                                && UnusedSpecifications.isAbout(field.getGenericType(), process))
+                        .forEach(this::addIfUnused);
+            }
+            // a method that is inherited only offers its claims
+            if (isPartOf(type, process)) {
+                Stream.of(type.getDeclaredMethods())
+                        .filter(method -> hasClaims(method) && !isForOthers(method))
+                        .forEach(this::addIfUnused);
+            }
+        } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
+            // left over from an earlier compilation
+        }
+    }
+
+    private static boolean isPartOf(Class<?> type, Class<?> subject) {
+        Class<?> outer = type.getDeclaringClass();
+        return type == subject
+                || (outer != null && !RoundProcess.class.isAssignableFrom(type) && isPartOf(outer, subject));
+    }
+
+    private boolean hasClaims(Method method) {
+        return Stream.concat(
+                        Stream.of(method.getGenericReturnType())
+                                .filter(type -> method.getReturnType() == Specification.class),
+                        Stream.of(method.getParameters())
+                                .filter(it -> it.getType() == Spec.class)
+                                .map(Parameter::getParameterizedType))
+                .map(UnusedSpecifications::subjectOf)
+                .anyMatch(subjects::contains);
+    }
+
+    /** Whether it is for the compiler, Earshot or a subclass to call. */
+    private static boolean isForOthers(Method method) {
+        return method.isSynthetic()
+                || method.getName().equals(UnusedSpecifications.SPECIFY)
+                || Modifier.isProtected(method.getModifiers());
+    }
+
+    /** A use may name a subtype that inherits the member, or a supertype whose method it overrides. */
+    private void addIfUnused(Member member) {
+        Class<?> type = member.getDeclaringClass();
+        if (pools.values().stream()
+                .flatMap(pool -> pool.owners(member.getName()))
+                .flatMap(owner -> UnusedSpecifications.load(owner, process).stream())
+                .noneMatch(owner -> type.isAssignableFrom(owner) || owner.isAssignableFrom(type))) {
+            found.add(type.getName() + "." + member.getName());
+        }
+    }
+
+    /** Whether it is part of a process or of an implemented interface, and so goes with those that extend them. */
+    private boolean hasOwner(Class<?> type) {
+        Class<?> outer = type.getDeclaringClass();
+        return RoundProcess.class.isAssignableFrom(type)
+                || (type.isInterface()
+                        && (type.isAssignableFrom(process)
+                                || pools.values().stream().anyMatch(pool -> pool.hasInterface(type))))
+                || (outer != null && hasOwner(outer));
+    }
+
+    /** A class that makes its own instance counts if another class uses it. */
+    private boolean isCalled(Class<?> type) {
+        String name = type.getName();
+        return pools.values().stream().anyMatch(pool -> UnusedSpecifications.calls(pool, type))
+                && pools.entrySet().stream()
+                        .anyMatch(it -> !it.getKey().equals(name)
+                                && it.getValue().owners().anyMatch(name::equals));
+    }
+
+    private void read(Path place, Class<?> subject) {
+        String own = ClassPathLoader.fileOf(subject.getName());
+        String folder = own.substring(0, own.lastIndexOf('/') + 1);
+        try {
+            if (Files.isDirectory(place.resolve(folder))) {
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(place.resolve(folder), "*" + SUFFIX)) {
+                    for (Path file : files) {
+                        add(folder + file.getFileName(), () -> Files.newInputStream(file));
+                    }
+                }
+            } else if (Files.isRegularFile(place)) {
+                try (ZipFile jar = new ZipFile(place.toFile())) {
+                    jar.stream()
+                            .filter(it -> it.getName().startsWith(folder)
+                                    && it.getName().endsWith(SUFFIX)
+                                    && it.getName().indexOf('/', folder.length()) < 0)
+                            .forEach(it -> add(it.getName(), () -> jar.getInputStream(it)));
+                }
+            }
+        } catch (IOException e) {
+            throw new ProtocolException(
+                    place + " cannot be searched for claims of " + process.getName() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private interface Source {
+        InputStream open() throws IOException;
+    }
+
+    private void add(String file, Source source) {
+        try (InputStream in = source.open()) {
+            pools.put(
+                    file.substring(0, file.length() - SUFFIX.length()).replace('/', '.'),
+                    ConstantPool.of(in.readAllBytes()));
+        } catch (IOException e) {
+            // no class can be loaded from it either
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package dev.earshot.specs.types;
+
+import dev.earshot.specs.PidMap;
+import dev.earshot.specs.RoundProcess;
+import java.lang.reflect.Array;
+import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks inputs against what proofs assume of a comparable type variable: that its values are totally ordered,
+ * consistently with {@code equals}.
+ */
+public final class TotalOrderCheck {
+    /** Each value is compared with so many of those that follow it in sorted order. */
+    private static final int NEIGHBOURS = 32;
+
+    /** The input type as each generic class of the algorithm sees it; a subclass may rely on the proof of its parent. */
+    private final List<ValueType> views = new ArrayList<>();
+
+    /** The check for the inputs of a process class. */
+    public TotalOrderCheck(Class<?> process) {
+        for (Class<?> c = process; c != null && c != RoundProcess.class; c = c.getSuperclass()) {
+            ValueType input = TypeResolver.of(c).input();
+            if (TypePath.of(input).firstNamed(TotalOrderCheck::isOrdered).isPresent()) {
+                views.add(input);
+            }
+        }
+    }
+
+    private static boolean isOrdered(ValueType type) {
+        if (type.kind() != ValueKind.VARIABLE) {
+            return false;
+        }
+        for (var bound : type.variable().getBounds()) {
+            if (Comparable.class.isAssignableFrom(ValueType.of(bound).raw())) {
+                return type.variable().getGenericDeclaration() instanceof Class<?> owner
+                        && RoundProcess.class.isAssignableFrom(owner);
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Refuses inputs whose values are seen to break the assumption.
+     *
+     * @throws IllegalArgumentException naming two such values
+     */
+    public void require(List<?> inputs) {
+        if (views.isEmpty() || inputs.stream().allMatch(TotalOrderCheck::isKnownToBeOrdered)) {
+            return;
+        }
+        Map<TypeVariable<?>, List<Object>> values = new LinkedHashMap<>();
+        views.forEach(view -> inputs.forEach(input -> collect(view, input, values)));
+        values.forEach((variable, all) -> fault(all).ifPresent(fault -> {
+            throw new IllegalArgumentException("the inputs hold values of " + variable.getName() + " of which " + fault
+                    + "; proofs assume a total order that is consistent with equals, so nothing is claimed of such"
+                    + " runs: normalise the values, or use a type whose compareTo is 0 exactly for equal ones");
+        }));
+    }
+
+    private static boolean isKnownToBeOrdered(@Nullable Object value) {
+        return value == null || value instanceof Integer || value instanceof Long || value instanceof String;
+    }
+
+    private static void collect(ValueType type, @Nullable Object value, Map<TypeVariable<?>, List<Object>> values) {
+        if (value == null || !type.raw().isInstance(value)) {
+            return;
+        }
+        switch (type.kind()) {
+            case VARIABLE -> {
+                if (isOrdered(type)) {
+                    values.computeIfAbsent(type.variable(), any -> new ArrayList<>())
+                            .add(value);
+                }
+            }
+            case OPTIONAL -> ((Optional<?>) value).ifPresent(it -> collect(type.content(), it, values));
+            case PID_MAP -> ((PidMap<?>) value).values().forEach(it -> collect(type.content(), it, values));
+            case LIST, SET, COLLECTION -> ((Collection<?>) value).forEach(it -> collect(type.content(), it, values));
+            case MAP ->
+                ((Map<?, ?>) value).forEach((key, it) -> {
+                    collect(type.arguments().get(0), key, values);
+                    collect(type.arguments().get(1), it, values);
+                });
+            case ARRAY -> {
+                for (int i = 0; i < Array.getLength(value); i++) {
+                    collect(type.content(), Array.get(value, i), values);
+                }
+            }
+            case SEALED -> type.alternatives().forEach(each -> collect(each, value, values));
+            case RECORD, OBJECT -> {
+                @Nullable
+                Object[] parts = value instanceof Record
+                        ? RecordReflection.of(type.raw()).parts(value)
+                        : ObjectReflection.of(type.raw()).parts(value);
+                for (int i = 0; i < parts.length; i++) {
+                    collect(type.components().get(i).type(), parts[i], values);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /** What is wrong with the order of these values, as a clause. */
+    private static Optional<String> fault(List<Object> values) {
+        List<Object> sorted = new ArrayList<>(values);
+        try {
+            sorted.sort(TotalOrderCheck::compare);
+            for (int i = 0; i < sorted.size(); i++) {
+                for (int j = i; j < Math.min(sorted.size(), i + NEIGHBOURS + 1); j++) {
+                    Optional<String> fault = fault(sorted.get(i), sorted.get(j));
+                    if (fault.isPresent()) {
+                        return fault;
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            return Optional.of("some cannot be compared (" + e + ")");
+        }
+    }
+
+    private static Optional<String> fault(Object earlier, Object later) {
+        int order = compare(earlier, later);
+        boolean equal = earlier.equals(later);
+        String wrong;
+        if (order > 0 || order != -compare(later, earlier)) {
+            wrong = "have no place in one order by compareTo";
+        } else if (equal != (order == 0) || equal != later.equals(earlier)) {
+            wrong = equal ? "are equal, but not by compareTo" : "are equal by compareTo, but not by equals";
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(earlier + " and " + later + " " + wrong);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static int compare(Object left, Object right) {
+        return Integer.signum(((Comparable<Object>) left).compareTo(right));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.earshot.verifier;
+
+import dev.earshot.specs.account.ClaimMessages;
+import dev.earshot.specs.account.ClaimStatus;
+import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.obligation.Obligations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sets the verdicts of a report against the claims that the author wrote.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class ClaimAccounting {
+    private ClaimAccounting() {}
+
+    /** The claims of a report on code that cannot be read. */
+    public static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked, Map<String, Trace> refuting) {
+        Map<String, String> kinds = new HashMap<>();
+        ClaimStatusTable.of(protocol.spec())
+                .entries()
+                .forEach(claim -> kinds.put(claim.name(), claim.kind().id()));
+        List<ClaimReport> refuted = new ArrayList<>();
+        refuting.forEach((claim, run) -> refuted.add(new ClaimReport(
+                claim,
+                kinds.getOrDefault(claim, Violation.DEFINEDNESS),
+                run.violation()
+                        .map(Violation::where)
+                        .map(Place::of)
+                        .orElse(new Place(protocol.type().getName(), "", 0)),
+                new Verdict.Refuted(run, List.of()),
+                "",
+                List.of())));
+        return ReportDetails.of(protocol, asked, Optional.empty(), List.of()).attachTo(refuted);
+    }
+
+    /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
+    public static List<ClaimReport> claims(
+            Protocol<?> protocol,
+            Set<String> asked,
+            List<ClaimReport> verdicts,
+            Optional<InferenceSummary> inferred,
+            List<LivenessRequirements> liveness) {
+        ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
+        account.select(asked);
+        verdicts.forEach(claim -> record(account, claim));
+        List<ClaimReport> all = new ArrayList<>(verdicts);
+        for (ClaimStatusTable.Entry missing : account.entries(ClaimStatus.NOT_CHECKED)) {
+            Verdict unknown = new Verdict.Unknown("it was not checked", Optional.empty(), "");
+            all.add(new ClaimReport(
+                    missing.name(),
+                    missing.kind().id(),
+                    new Place(protocol.type().getName(), "", 0),
+                    unknown,
+                    "",
+                    List.of()));
+        }
+        return ReportDetails.of(protocol, asked, inferred, liveness).attachTo(all);
+    }
+
+    /** Whether this name asks that no operation fails. */
+    public static boolean isDefinedness(String claim) {
+        return claim.equals(Violation.DEFINEDNESS) || claim.equals(Obligations.DEFINEDNESS);
+    }
+
+    /** A new account of the report. In one that a program has put together, the kinds tell the author's claims. */
+    public static ClaimStatusTable of(Report report) {
+        ClaimStatusTable account = ClaimStatusTable.empty();
+        ReportDetails known = ReportDetails.of(report).orElse(null);
+        if (known != null) {
+            known.stated().forEach(claim -> account.add(claim.name(), claim.kind()));
+            account.select(known.asked());
+            if (known.asked().stream().anyMatch(ClaimAccounting::isDefinedness)) {
+                account.allowNoClaims();
+            }
+        } else {
+            report.claims().forEach(claim -> kindOf(claim).ifPresent(kind -> account.add(claim.name(), kind)));
+        }
+        report.claims().forEach(claim -> record(account, claim));
+        if (!report.refusals().isEmpty()) {
+            account.besides(ClaimStatus.REFUSED);
+            account.entries(ClaimStatus.NOT_CHECKED)
+                    .forEach(claim -> account.record(claim.name(), ClaimStatus.REFUSED, "the code cannot be read"));
+        }
+        return account;
+    }
+
+    private static Optional<ClaimStatusTable.Kind> kindOf(ClaimReport claim) {
+        String id = claim.kind().equals("lemma") ? ClaimStatusTable.Kind.STEP.id() : claim.kind();
+        return Stream.of(ClaimStatusTable.Kind.values())
+                .filter(kind -> kind.id().equals(id))
+                .findFirst();
+    }
+
+    private static void record(ClaimStatusTable account, ClaimReport claim) {
+        if (account.has(claim.name())) {
+            account.record(
+                    claim.name(), statusOf(claim.verdict()), claim.verdict().strength());
+        } else {
+            account.besides(statusOf(claim.verdict()));
+        }
+    }
+
+    private static ClaimStatus statusOf(Verdict verdict) {
+        if (verdict instanceof Verdict.Refuted) {
+            return ClaimStatus.REFUTED;
+        }
+        if (verdict instanceof Verdict.Vacuous) {
+            return ClaimStatus.REFUSED;
+        }
+        return verdict.isGood() ? ClaimStatus.HOLDS : ClaimStatus.UNDECIDED;
+    }
+
+    /** Whether the code was read, and the author claims nothing of it. */
+    public static boolean claimsNothing(Report report) {
+        return report.refusals().isEmpty() && of(report).claimsNothing();
+    }
+
+    /** The line that says so, with the likely slip. */
+    public static String nothingClaimed(Report report) {
+        return ReportDetails.of(report)
+                .map(ReportDetails::nothingClaimed)
+                .orElse(ClaimMessages.nothingClaimed(
+                        report.protocol(), "give " + report.className() + " a nested Specification"));
+    }
+
+    /** The rounds that a verdict is limited to, as in {@code after Vote}; empty for all rounds. */
+    public static String rounds(Report report, ClaimReport claim) {
+        return ReportDetails.of(report)
+                .map(known -> known.rounds().getOrDefault(claim.name(), ""))
+                .orElse("");
+    }
+
+    /** What inference has contributed; empty if the verdicts are those from the stated invariants. */
+    public static Optional<InferenceSummary> inferred(Report report) {
+        return ReportDetails.of(report).flatMap(ReportDetails::inferred);
+    }
+
+    /** What the proved termination claims need of a real network, in the order stated. */
+    public static List<LivenessRequirements> liveness(Report report) {
+        return ReportDetails.of(report).map(ReportDetails::liveness).orElse(List.of());
+    }
+
+    /** The report as a verification gives it that takes everything from the cache. */
+    public static Report asCached(Report it) {
+        List<ClaimReport> claims =
+                it.claims().stream().map(ClaimAccounting::asCached).toList();
+        return new Report(
+                it.protocol(),
+                it.className(),
+                it.rounds(),
+                it.relations(),
+                it.refusals(),
+                ReportDetails.of(it).orElseThrow().attachTo(claims),
+                it.notes(),
+                it.validation(),
+                it.explored(),
+                it.stoppedByClock(),
+                it.environment(),
+                it.secondOpinion(),
+                Duration.ZERO);
+    }
+
+    private static ClaimReport asCached(ClaimReport it) {
+        List<ObligationReport> all = it.obligations().stream()
+                .map(one ->
+                        new ObligationReport(one.name(), one.where(), one.verdict(), one.effort(), Duration.ZERO, true))
+                .toList();
+        return new ClaimReport(it.name(), it.kind(), it.where(), it.verdict(), it.scope(), all, it.diagnosis());
+    }
+}

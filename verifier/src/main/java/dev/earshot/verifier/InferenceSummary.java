@@ -1,0 +1,22 @@
+package dev.earshot.verifier;
+
+import dev.earshot.specs.api.Internal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What inference has contributed to a report.
+ *
+ * @param statements Java for {@code specify}
+ * @param rounds by invariant, the rounds that it is limited to
+ * @param open the claim whose goal the search could not close
+ * @param without verifies again, from the stated invariants alone
+ * @hidden
+ */
+@Internal
+@NullMarked
+public record InferenceSummary(
+        List<String> statements, Map<String, String> rounds, Optional<String> open, Supplier<Report> without) {}

@@ -1,0 +1,66 @@
+package dev.earshot.verifier;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.ProofStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The work behind a {@link Verifier}. It is a service, so that this package does not depend on the one that implements
+ * it with this package's types.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public interface VerificationBackend {
+    /**
+     * What a verifier was made with.
+     *
+     * @hidden
+     */
+    record Setup(
+            Options options,
+            Progress progress,
+            Reader reader,
+            ProofStore store,
+            Optional<SecondSolver> second,
+            InferenceMode inference,
+            Optional<LemmaFolder> lemmas) {}
+
+    /**
+     * What becomes of invariants that the specification lacks.
+     *
+     * @hidden
+     */
+    enum InferenceMode {
+        /** They are not searched. */
+        OFF,
+        /** A short search names them in the advice on open claims. */
+        SUGGEST,
+        /** They are searched, proved and used. */
+        PROVE
+    }
+
+    /** Verifies these claims, or all if none is named. */
+    Report verify(Protocol<?> protocol, Set<String> claims, Setup setup, VerificationScheduler scheduler);
+
+    /** Compares a reading with the running code, and returns what that left open. */
+    List<String> validate(Protocol<?> protocol, Reading reading, Setup setup, VerificationScheduler scheduler);
+
+    /** The implementation in this module. */
+    static VerificationBackend load() {
+        return ServiceLoader.load(VerificationBackend.class, VerificationBackend.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("META-INF/services/" + VerificationBackend.class.getName()
+                        + " is missing; keep that file when you repackage earshot-verifier"));
+    }
+}

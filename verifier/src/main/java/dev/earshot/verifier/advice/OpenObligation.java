@@ -1,0 +1,122 @@
+package dev.earshot.verifier.advice;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.OperationOrigin;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.GoodRoundChain;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An obligation that is not proved, with its place in the algorithm. */
+record OpenObligation(RoundSystem system, ProofObligation obligation) {
+    /** The sequent with more hypotheses. */
+    static Sequent assuming(Sequent sequent, List<Labelled> more) {
+        return new Sequent(sequent.name(), both(sequent.hypotheses(), more), sequent.goal());
+    }
+
+    static List<Labelled> both(List<Labelled> first, List<Labelled> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** Whether the premise is the claim, at the start or at the end of the round. */
+    static boolean isOf(Labelled premise, GuidedClaim claim) {
+        return premise.label().equals(claim.name()) || premise.label().equals(claim.name() + ", after");
+    }
+
+    Sequent sequent() {
+        return obligation.alternatives().get(0);
+    }
+
+    Obligation.Kind kind() {
+        return obligation.kind();
+    }
+
+    RoundRelation round() {
+        return system.rounds().get(obligation.round());
+    }
+
+    /** The round at whose end this one starts, as in {@code Vote.class}. */
+    String previous() {
+        int rounds = system.rounds().size();
+        return literal(system.rounds()
+                .get(
+                        obligation.round() == system.places().opening()
+                                ? rounds - 1
+                                : Math.max(0, obligation.round() - 1)));
+    }
+
+    /** Qualified, since a generic algorithm's rounds must be. */
+    String literal(RoundRelation round) {
+        return system.name() + "." + round.name().split("#")[0] + ".class";
+    }
+
+    /** Whether it is about what a round does. */
+    boolean isAcrossRound() {
+        return kind() == Obligation.Kind.KEPT || kind() == Obligation.Kind.STEP || kind() == Obligation.Kind.LINK;
+    }
+
+    /** Whether it is about the initial state, which no invariant restricts. */
+    boolean isInitial() {
+        return kind() == Obligation.Kind.INITIAL
+                || obligation.origin() == OperationOrigin.INIT
+                || obligation.origin() == OperationOrigin.GIVEN;
+    }
+
+    Optional<GoodRoundChain> termination() {
+        return system.terminations().stream()
+                .filter(chain -> chain.name().equals(obligation.claim()))
+                .findFirst();
+    }
+
+    /** The claim that the author stated, whose proof can be guided; for a termination, that of the good round. */
+    Optional<GuidedClaim> claim() {
+        if (kind() == Obligation.Kind.LINK) {
+            return termination().stream()
+                    .flatMap(chain -> chain.links().stream())
+                    .map(GoodRoundChain.Link::reached)
+                    .filter(reached -> reached.name().equals(sequent().goal().label()))
+                    .findFirst();
+        }
+        return system.claims().stream()
+                .filter(claim -> claim.name().equals(obligation.claim()))
+                .findFirst();
+    }
+
+    /** The name of that claim in {@code spec.proof(…)} and in runs. */
+    String name() {
+        return kind() == Obligation.Kind.LINK
+                ? obligation.claim() + ": " + sequent().goal().label()
+                : obligation.claim();
+    }
+
+    /** As in {@code spec.proof("agreement")}. */
+    String proof() {
+        return "spec.proof(" + AdviceText.quoted(name()) + ")";
+    }
+
+    /** The reading of the claim that is the goal. */
+    Optional<StatedClaim.At> reading() {
+        return claim().flatMap(claim ->
+                claim.at(isShifted(claim) ? system.places().place(obligation.round() + 1) : obligation.round()));
+    }
+
+    private boolean isShifted(GuidedClaim claim) {
+        return isAcrossRound() && claim.kind() != StatedClaim.Kind.STEP;
+    }
+
+    /** The sequent with another formula in place of the claim's reading. */
+    Sequent showing(Term formula) {
+        Term goal = kind() == Obligation.Kind.INITIAL
+                ? system.initially(formula)
+                : claim().filter(this::isShifted).isPresent() ? system.after(obligation.round(), formula) : formula;
+        return sequent().withGoal(sequent().goal().label(), goal);
+    }
+}

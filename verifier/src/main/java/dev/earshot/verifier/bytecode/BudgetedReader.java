@@ -1,0 +1,21 @@
+package dev.earshot.verifier.bytecode;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Reads an algorithm within a budget. Calls are inlined, so reading can take exponentially longer than running.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class BudgetedReader {
+    private BudgetedReader() {}
+
+    /** Runs the checkpoint before each call that is read; what it throws ends the reading. */
+    public static Reading of(Protocol<?> protocol, Runnable checkpoint) {
+        return Reader.create().read(protocol, checkpoint);
+    }
+}

@@ -1,0 +1,292 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Lambdas;
+import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.models.CollectorsModel;
+import dev.earshot.verifier.bytecode.models.StreamModel;
+import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Datum;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+
+/** Streams. Their stages are lazy views, which are read where a terminal operation runs. All elements are boxed. */
+final class StreamMeanings {
+    /** A function of any functional interface, which takes and gives boxes. */
+    record Boxing(Class<?> functional, Val function) implements Meaning {
+        @Override
+        public Val of(Call call) {
+            return apply(call, call.arguments().subList(1, call.arguments().size()));
+        }
+
+        Val apply(Call call, List<Val> boxes) {
+            Method method = Lambdas.functional(functional);
+            Type[] types = Type.getArgumentTypes(method);
+            Val result = call.applied(
+                    functional,
+                    function,
+                    call.path(),
+                    IntStream.range(0, types.length)
+                            .mapToObj(i -> call.adapted(boxes.get(i), OBJECT, types[i]))
+                            .toArray(Val[]::new));
+            result.requireUsable();
+            return method.getReturnType() == boolean.class
+                    ? result
+                    : call.adapted(result, Type.getReturnType(method), OBJECT);
+        }
+    }
+
+    /** Elements that the JDK knows to be in natural order. Its {@code distinct} then compares only neighbours. */
+    private record Sorted(IterationSources.LazyElements elements) implements IterationSources.LazyElements {
+        @Override
+        public List<ElementRange> runs(Call now) {
+            return elements.runs(now);
+        }
+    }
+
+    private static final Type OBJECT = Type.getType(Object.class);
+
+    private final Call call;
+    private final Method method;
+    private final Val source;
+
+    private StreamMeanings(Call call, Method method) {
+        this.call = call;
+        this.method = method;
+        this.source = IteratorMeanings.take(call, call.argument(0));
+    }
+
+    /** A static method that makes a stream. */
+    static Val create(Call call, Method method) {
+        Val source = switch (call.name()) {
+            case "stream" -> {
+                if (call.arguments().size() != 2 || !Literal.FALSE.equals(Numbers.asBool(call.argument(1)))) {
+                    throw new Unreadable("a parallel stream; use in.stream()", "stream");
+                }
+                yield IteratorMeanings.take(call, call.argument(0));
+            }
+            case "empty" -> new Val.Sequence(List.of());
+            case "of" ->
+                method.isVarArgs()
+                        ? call.nonNull(0)
+                        : single(
+                                Literal.TRUE,
+                                IterationSources.element(
+                                        call,
+                                        call.adapted(call.argument(0), Type.getArgumentTypes(method)[0], OBJECT)));
+            case "ofNullable" ->
+                single(
+                        call.argument(0).isSet(),
+                        IterationSources.element(call, call.argument(0).target()));
+            case "concat" -> {
+                Val first = IteratorMeanings.take(call, call.argument(0));
+                Val second = IteratorMeanings.take(call, call.argument(1));
+                yield IterationSources.view(
+                        Iterable.class,
+                        now -> ElementRangeOperations.concat(
+                                IterationSources.runs(now, first), IterationSources.runs(now, second)));
+            }
+            case "range", "rangeClosed" -> range(call, method);
+            default -> throw JdkModelInliner.unsupported(call);
+        };
+        return IteratorMeanings.open(call, method.getReturnType(), source);
+    }
+
+    private static Val range(Call call, Method method) {
+        Term last = Terms.integer(call.name().equals("range") ? 0 : 1);
+        return new Val.Sequence(
+                IntervalRanges.of(call.term(0, Sort.INT), Terms.add(call.term(1, Sort.INT), last))
+                        .filter(runs -> method.getDeclaringClass() == IntStream.class)
+                        .orElseThrow(
+                                () -> call.refusal(
+                                        "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())")));
+    }
+
+    /** A method of {@code Collectors}. */
+    static Val collector(Call call) {
+        List<Val> arguments = new ArrayList<>(call.arguments());
+        arguments.forEach(each -> call.requireModelled(each.isSet(), "a collector is given no null"));
+        if (call.name().equals("groupingBy") && arguments.size() == 3) {
+            Val factory = call.nonNull(1);
+            arguments.set(1, new Val.Opaque(Supplier.class, (Meaning) inner -> newMap(inner, factory)));
+        }
+        return JdkModelInliner.of(call.with(arguments), CollectorsModel.class);
+    }
+
+    /** The model fills the map group by group, and the JDK element by element, so no other code may see it. */
+    private static Val newMap(Call call, Val factory) {
+        Map<Object, Val> before = new LinkedHashMap<>(call.heap());
+        Val map = call.applied(Supplier.class, factory, call.path());
+        if (map instanceof Val.Poison
+                || (!before.containsKey(map)
+                        && call.heap().entrySet().containsAll(before.entrySet())
+                        && call.heap().get(map) instanceof Val.Data
+                        && SymbolicHeap.keyed(call, map).extent().equals(Literal.FALSE))) {
+            return map;
+        }
+        throw new Unreadable(
+                "groupingBy into a map that is not new and empty; pass HashMap::new or TreeMap::new", "groupingBy");
+    }
+
+    private static Val single(Term condition, Val element) {
+        return new Val.Sequence(List.of(ElementRange.of(condition, element)));
+    }
+
+    static Val operate(Call call, Method method) {
+        return new StreamMeanings(call, method).operate();
+    }
+
+    private Val operate() {
+        return switch (call.name()) {
+            case "boxed", "sequential", "iterator" -> IteratorMeanings.open(call, method.getReturnType(), source);
+            case "filter" ->
+                each((inner, result, element) -> List.of(ElementRange.of(inner.term(result, Sort.BOOL), element)));
+            case "map", "mapToObj", "mapToInt", "mapToLong" ->
+                each((inner, result, element) ->
+                        List.of(ElementRange.of(Literal.TRUE, IterationSources.element(inner, result))));
+            case "flatMap", "flatMapToInt" ->
+                each((inner, result, element) -> IterationSources.runs(inner, IteratorMeanings.take(inner, result)));
+            case "distinct" -> stage((now, runs) -> ElementRangeOperations.distinct(now, runs, isSorted()));
+            case "sorted" -> {
+                Val comparator = call.arguments().size() == 1 ? Val.Data.NULL : call.nonNull(1);
+                yield stage((now, runs) -> ElementRangeOperations.sorted(now, runs, comparator));
+            }
+            case "limit", "skip" -> {
+                Term length = call.term(1, Sort.INT);
+                call.require(
+                        Terms.le(Terms.integer(0), length),
+                        "the length is not negative where " + call.name() + "(…) is called");
+                yield stage((now, runs) -> ElementRangeOperations.slice(
+                        now,
+                        runs,
+                        index -> call.name().equals("skip") ? Terms.le(length, index) : Terms.lt(index, length)));
+            }
+            case "count" -> Val.of(ElementRangeOperations.count(call, IterationSources.runs(call, source)), long.class);
+            case "toArray" -> {
+                if (!method.getReturnType().getComponentType().isPrimitive()) {
+                    throw new Unreadable("toArray of objects; use toList()", "toArray");
+                }
+                yield SymbolicHeap.allocate(
+                        call,
+                        SymbolicHeap.keyed(call, new Val.Sequence(IterationSources.runs(call, source)))
+                                .from(Datum.Origin.of(method.getReturnType())));
+            }
+            case "toList" -> new Val.Sequence(IterationSources.runs(call, source));
+            case "findAny" ->
+                terminal(
+                        "findFirst",
+                        IterationSources.view(
+                                Iterable.class,
+                                now -> ElementRangeOperations.unordered(IterationSources.runs(now, source))));
+            case "sum" ->
+                JdkModelInliner.call(
+                        call,
+                        StreamModel.class,
+                        method.getReturnType() == long.class ? "sumOfLongs" : "sum",
+                        List.of(iterable()));
+            default -> consume();
+        };
+    }
+
+    /**
+     * Unlike a loop, a stream also notices a change at the element that ends it. The streams that {@code flatMap} opens
+     * have no lasting token, and notice a change that is undone.
+     */
+    private Val consume() {
+        Call before = call.apart();
+        int refused = call.refusals().mark();
+        List<Val.Cell> written = ViewInvalidation.written(call);
+        int earlier = written.size();
+        Val result = terminal(call.name().replace("forEachOrdered", "forEach"), iterable());
+        if (call.refusals().mark() == refused) {
+            Map<Object, Val> untouched = new LinkedHashMap<>(call.heap());
+            written.subList(earlier, written.size()).forEach(untouched::remove);
+            IterationSources.requireUnaffected(before, source, untouched);
+        }
+        return result;
+    }
+
+    private Val iterable() {
+        return IterationSources.view(Iterable.class, now -> IterationSources.runs(now, source));
+    }
+
+    private interface Replacement {
+        List<ElementRange> of(Call call, Val result, Val element);
+    }
+
+    /** A stage that replaces each element, given what the function of the call makes of it. */
+    private Val each(Replacement replacement) {
+        Boxing function = new Boxing(method.getParameterTypes()[0], call.nonNull(1));
+        return stage((now, runs) -> ElementRangeOperations.flatMap(now, runs, (inner, element) -> {
+            Val result = function.apply(inner, List.of(element));
+            return result instanceof Val.Poison
+                    ? List.of(ElementRange.of(Literal.TRUE, Val.Poison.WORD))
+                    : replacement.of(inner, result, element);
+        }));
+    }
+
+    private Val stage(BiFunction<Call, List<ElementRange>, List<ElementRange>> change) {
+        IterationSources.LazyElements elements = now -> {
+            List<ElementRange> runs = IterationSources.runs(now, source);
+            try {
+                return runs.stream().anyMatch(run -> run.element() instanceof Val.Poison)
+                        ? runs
+                        : change.apply(call.in(now.heap()).on(now.path()), runs);
+            } catch (Unreadable problem) {
+                call.refusals().add(call.site(), problem);
+                return List.of(ElementRange.of(Literal.TRUE, Val.Poison.WORD));
+            }
+        };
+        return IteratorMeanings.open(
+                call,
+                method.getReturnType(),
+                IterationSources.view(Iterable.class, isSorted() ? new Sorted(elements) : elements));
+    }
+
+    /** Whether the result of this stage is {@link Sorted}. */
+    private boolean isSorted() {
+        return switch (call.name()) {
+            case "sorted" -> call.arguments().size() == 1;
+            case "filter", "distinct", "limit", "skip" ->
+                source instanceof Val.Opaque view && view.content() instanceof Sorted;
+            default -> false;
+        };
+    }
+
+    private Val terminal(String name, Val elements) {
+        List<Val> arguments = new ArrayList<>(List.of(elements));
+        boolean isOfNumbers = method.getDeclaringClass() != Stream.class;
+        for (Class<?> type : method.getParameterTypes()) {
+            int i = arguments.size();
+            arguments.add(
+                    !type.isInterface()
+                            ? call.adapted(call.argument(i), Type.getType(type), OBJECT)
+                            : isOfNumbers ? new Val.Opaque(type, new Boxing(type, call.nonNull(i))) : call.nonNull(i));
+        }
+        Val result = JdkModelInliner.call(call, StreamModel.class, name, arguments);
+        Class<?> type = method.getReturnType();
+        if (!isOfNumbers || type == boolean.class || type == void.class) {
+            return result;
+        }
+        return type.isPrimitive()
+                ? call.adapted(result, OBJECT, Type.getType(type))
+                : JdkModelInliner.call(
+                        call, StreamModel.class, type == OptionalInt.class ? "ofInt" : "ofLong", List.of(result));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.earshot.verifier.explore;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.parts.RoundScopedClaim;
+import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.search.GoodPhaseSearch;
+import dev.earshot.verifier.explore.search.Searches;
+import dev.earshot.verifier.explore.state.Refinement;
+import dev.earshot.verifier.explore.state.SearchSpace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** What a search has not covered although it ended. No claim with a gap is said to hold. */
+@NullMarked
+final class ExplorationGaps {
+    private ExplorationGaps() {}
+
+    /** The gaps of all claims together, and then those of single ones. */
+    static <P extends RoundProcess<?, ?>> List<String> all(Searches.Done<P> done) {
+        List<String> gaps = new ArrayList<>(common(done));
+        for (Claim<P> claim : done.plan().setup().claims()) {
+            if (isBeyondBound(done, claim)) {
+                gaps.add('"' + claim.name() + "\" was not looked at: it applies to no round before round "
+                        + firstRound(done, claim) + "; raise --rounds");
+            }
+        }
+        for (GoodPhaseSearch.Found<P> found : done.goodPhases()) {
+            if (found.threw()) {
+                gaps.add("code throws in the good rounds of \"" + found.name() + "\"; raise --rounds to see where");
+            }
+        }
+        return gaps;
+    }
+
+    /** Whether the search ended before any round that the claim is limited to. */
+    static boolean isBeyondBound(Searches.Done<?> done, Claim<?> claim) {
+        return done.search().bounded()
+                && firstRound(done, claim) > done.plan().rounds().bound();
+    }
+
+    /** Counted from 1; 0 for a claim about all states. */
+    private static int firstRound(Searches.Done<?> done, Claim<?> claim) {
+        RoundScopedClaim placed = RoundScopedClaim.of(claim);
+        if (placed != null) {
+            return placed.firstAsked();
+        }
+        return claim.after().stream()
+                .mapToInt(round -> done.plan().setup().protocol().rounds().indexOf(round) + 1)
+                .min()
+                .orElse(claim.kind() == Claim.Kind.STEP ? 1 : 0);
+    }
+
+    /** Why the search, though it ended, may not cover all requested runs. */
+    static List<String> common(Searches.Done<?> done) {
+        List<String> limits = new ArrayList<>();
+        if (done.search().bounded() && done.plan().setup().options().rounds().isEmpty()) {
+            String why = done.plan().kept().why().get(Refinement.What.ROUND_NUMBER);
+            int rounds = done.plan().rounds().bound();
+            limits.add("only " + rounds + " rounds were checked, because " + why + "; set the bound with --rounds");
+        }
+        if (done.plan().setup().altersLeaves()) {
+            limits.add(
+                    "no counterexample, but maps and trees in messages were altered only in their leaves, which says nothing of messages of another shape");
+        }
+        if (done.plan().setup().altersNumbers()) {
+            limits.add(
+                    "no counterexample, but messages hold numbers or other objects, and only a few lies about them were tried, which says nothing of others");
+        }
+        int stuck = done.search().findings().stuckDepth();
+        if (stuck != Findings.NEVER) {
+            limits.add(
+                    "no counterexample, but "
+                            + done.plan().setup().assumptions().stream()
+                                    .map(it -> '"' + it.name() + '"')
+                                    .collect(Collectors.joining(" and "))
+                            + (done.plan().setup().assumptions().size() == 1 ? " allows" : " together allow")
+                            + " no heard-of sets in a state that is met after "
+                            + stuck
+                            + (stuck == 1 ? " round" : " rounds")
+                            + ", so runs end there, and nothing is said of later rounds; assume what a network can go on to keep");
+        }
+        done.plan().doubt().ifPresent(why -> limits.add("no counterexample, but " + SearchSpace.DOUBTED + why));
+        return limits;
+    }
+}

@@ -1,0 +1,152 @@
+package dev.earshot.verifier.independence;
+
+import dev.earshot.specs.ProcessHost.Limits;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.BudgetedReader;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.counterexample.Counterexamples;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRoundChain;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.Presence;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.lang.ref.SoftReference;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** What was read of the protocols in use, so that the searches of one verification do not each read the code again. */
+@NullMarked
+public final class TranslationCache {
+    /** By the identity of the protocol. */
+    private static final Map<Protocol<?>, SoftReference<CachedTranslation>> READ =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    private TranslationCache() {}
+
+    /** Takes over the system that the caller has read of the protocol, with all its claims; empty if it was refused. */
+    public static void offer(Protocol<?> protocol, Optional<RoundSystem> read) {
+        READ.put(protocol, new SoftReference<>(new CachedTranslation(read, "")));
+    }
+
+    /** Ends an offer. It was read for a proof, and so trusts that code fails wherever it is read to. */
+    public static void withdraw(Protocol<?> protocol) {
+        READ.remove(protocol);
+    }
+
+    /** The system as the code says it, or else the first refusal in one line. */
+    record CachedTranslation(Optional<RoundSystem> system, String refusal) {
+        /** Whether {@code output} and {@code enough} were read too. */
+        boolean isWhole() {
+            return system.isPresent()
+                    && system.get().rounds().stream()
+                            .allMatch(round ->
+                                    round.isOutputRead() && round.waiting().isPresent());
+        }
+
+        /** Whether no run meets an overflow or a value that the logic lacks, after which unread code may run. */
+        boolean isFaithful(int n, Map<String, Integer> parameters) {
+            return doubtful(n, parameters).isEmpty()
+                    || withoutNeedlessNullTests().doubtful(n, parameters).isEmpty();
+        }
+
+        private Optional<Definedness> doubtful(int n, Map<String, Integer> parameters) {
+            RoundSystem read = system.orElseThrow();
+            return DeepStack.call(() -> {
+                PhaseGrowthAnalysis magnitudes = new PhaseGrowthAnalysis(read, n, parameters, false);
+                magnitudes.boundByRounds();
+                IntervalAnalysis certainty = new IntervalAnalysis(
+                        magnitudes, Limits.ROUNDS / read.rounds().size());
+                return Stream.concat(
+                                ofProcesses(),
+                                Stream.concat(
+                                                named(),
+                                                read.terminations().stream().flatMap(CachedTranslation::parts))
+                                        .flatMap(claim -> claim.at().stream().map(at -> at.defined())))
+                        .flatMap(method -> certainty.doubtful(method).stream())
+                        .findFirst();
+            });
+        }
+
+        private Stream<List<Definedness>> ofProcesses() {
+            RoundSystem read = system.orElseThrow();
+            return Stream.concat(
+                    Stream.of(read.initial().defined()),
+                    read.rounds().stream()
+                            .flatMap(round ->
+                                    Stream.of(round.defined(), round.waiting().orElse(List.of()))));
+        }
+
+        private Stream<GuidedClaim> named() {
+            RoundSystem read = system.orElseThrow();
+            return Stream.of(read.claims(), read.assumptions(), read.constraints())
+                    .flatMap(List::stream);
+        }
+
+        private static Stream<GuidedClaim> parts(GoodRoundChain good) {
+            return Stream.concat(
+                    good.start().stream(),
+                    good.links().stream()
+                            .flatMap(link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached()))));
+        }
+
+        /** Whether a result may depend on an order of iteration. */
+        boolean picks() {
+            return system.orElseThrow().rounds().stream().anyMatch(Counterexamples::chooses) || mayMissFailure();
+        }
+
+        /** Whether a loop may end before the element at which it would throw. The relation does not show its order. */
+        boolean mayMissFailure() {
+            return ofProcesses()
+                    .flatMap(List::stream)
+                    .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
+        }
+
+        /** The claims, assumptions and terminations that have such a loop, by name. */
+        Set<String> partialClaims() {
+            RoundSystem read = system.orElseThrow();
+            Set<String> names = new HashSet<>();
+            named().filter(CachedTranslation::isPartial).forEach(claim -> names.add(claim.name()));
+            for (GoodRoundChain good : read.terminations()) {
+                if (parts(good).anyMatch(CachedTranslation::isPartial)) {
+                    names.add(good.name());
+                }
+            }
+            return names;
+        }
+
+        private static boolean isPartial(GuidedClaim claim) {
+            return claim.at().stream()
+                    .flatMap(at -> at.defined().stream())
+                    .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
+        }
+
+        /** This translation without the null tests of fields that are never null. */
+        CachedTranslation withoutNeedlessNullTests() {
+            return new CachedTranslation(
+                    system.map(read -> DeepStack.call(() -> Presence.use(read, Set.of()))), refusal);
+        }
+    }
+
+    static CachedTranslation of(Protocol<?> protocol, Runnable checkpoint) {
+        return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {
+            Reading reading = BudgetedReader.of(protocol, checkpoint);
+            CachedTranslation read = new CachedTranslation(
+                    reading.read().map(TransitionSystem::model),
+                    reading.refusals().stream()
+                            .flatMap(each -> each.toString().lines())
+                            .findFirst()
+                            .orElse(""));
+            READ.put(protocol, new SoftReference<>(read));
+            return read;
+        });
+    }
+}

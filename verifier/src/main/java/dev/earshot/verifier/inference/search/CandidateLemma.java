@@ -1,0 +1,94 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.transition.GuidedClaim;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** A formula that may be an invariant: a clause, or one of the author's properties. */
+final class CandidateLemma {
+    /** That a lemma holds at one of the {@link ProgramPoints}. */
+    record AtPoint(CandidateLemma lemma, int point) {
+        Term term() {
+            return lemma.readings.apply(point);
+        }
+
+        boolean isBound() {
+            return term() instanceof Bind
+                    && Rewriting.contains(
+                            term(),
+                            it -> it instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT)));
+        }
+
+        boolean counts() {
+            return lemma.clause.filter(CandidateClause::counts).isPresent();
+        }
+    }
+
+    final double cost;
+    final Optional<GuidedClaim> property;
+
+    private final Optional<CandidateClause> clause;
+    private final IntFunction<Term> readings;
+    private final BitSet rejected = new BitSet();
+    /** For each point, how many examples it has passed. */
+    private final Map<Integer, Integer> passed = new HashMap<>();
+
+    CandidateLemma(CandidateClause clause, Term term, double cost) {
+        this.clause = Optional.of(clause);
+        this.property = Optional.empty();
+        this.readings = point -> term;
+        this.cost = cost;
+    }
+
+    /** A formula from a lemma file. */
+    CandidateLemma(Term term) {
+        this.clause = Optional.empty();
+        this.property = Optional.empty();
+        this.readings = point -> term;
+        this.cost = 0;
+    }
+
+    CandidateLemma(GuidedClaim property, int rounds) {
+        this.clause = Optional.empty();
+        this.property = Optional.of(property);
+        this.readings = point -> property.at(point).orElseThrow().formula();
+        this.cost = 0;
+        IntStream.range(0, rounds).filter(point -> property.at(point).isEmpty()).forEach(rejected::set);
+    }
+
+    AtPoint at(int point) {
+        return new AtPoint(this, point);
+    }
+
+    CandidateClause clause() {
+        return clause.orElseThrow();
+    }
+
+    void reject(int point) {
+        rejected.set(point);
+    }
+
+    boolean isRejected(int point) {
+        return rejected.get(point);
+    }
+
+    /** Whether nothing is known against it at the point. */
+    boolean isPlausible(int point, ReachableStateSamples examples) {
+        if (!isRejected(point) && clause.isPresent()) {
+            List<LiteralValuation> views = examples.at(point);
+            rejected.set(point, clause.get().excludes(views.subList(passed.getOrDefault(point, 0), views.size())));
+            passed.put(point, views.size());
+        }
+        return !isRejected(point);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.earshot.verifier.inference.search;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * Counts the work of a search in the solver's units of effort. Work in Java is charged at fixed prices, so that the
+ * search ends at the same point on every machine.
+ */
+final class InferenceBudget {
+    /** Executing a round and evaluating the literals after it, for each process. */
+    static final long STATE = 100;
+    /** Putting a question to the solver of a small group. */
+    static final long QUESTION = 6_000;
+    /** Translating a sequent for the prover. */
+    static final long PROOF = 50_000;
+    /** So many tests of a clause in a view cost one unit. */
+    static final long TESTS_PER_UNIT = 10;
+
+    /** Ends a search whose budget is spent, or that is cancelled. */
+    static final class BudgetSpentException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private BudgetSpentException() {
+            super("the budget of the search for invariants is spent", null, false, false);
+        }
+    }
+
+    private final long units;
+    private final BooleanSupplier isCancelled;
+    private long limit;
+    private long spent;
+
+    InferenceBudget(long units, BooleanSupplier isCancelled) {
+        this.units = units;
+        this.limit = units;
+        this.isCancelled = isCancelled;
+    }
+
+    /** Keeps a quarter of what is left for later goals. */
+    void startGoal() {
+        limit = units - Math.max(0, units - spent) / 4;
+    }
+
+    long spent() {
+        return spent;
+    }
+
+    /** @throws BudgetSpentException if there are not so many units left */
+    void spend(long more) {
+        spent += more;
+        if (spent > limit || isCancelled.getAsBoolean()) {
+            throw new BudgetSpentException();
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The whole search for the invariants that a protocol lacks. Its result is not trusted. */
+public final class InvariantSearch {
+    /** The usual budget, in units of effort. */
+    public static final long EFFORT = 120_000_000;
+
+    /** In smaller groups no quorum differs from all processes. */
+    private static final int FIRST_GROUP = 3;
+
+    private static final int LAST_CHEAP_GROUP = 5;
+
+    /** Why a search has ended. */
+    public enum StopReason {
+        /** All obligations that lacked an invariant are proved. */
+        PROVED,
+        /** No lemmas were found for a goal. */
+        STUCK,
+        /** The budget is spent. */
+        EXHAUSTED,
+        /** A sampled run violates a claim. */
+        REFUTED,
+        /** The prover was cancelled. */
+        CANCELLED
+    }
+
+    /** An invariant, and its Java for the body of {@code specify(Spec spec)}. */
+    public record Invariant(GuidedClaim claim, String statement) {}
+
+    /**
+     * What holds after a good round of which the author claims nothing.
+     *
+     * @param link the index of the round in the termination
+     * @param statement its Java for the body of {@code specify(Spec spec)}
+     */
+    public record GoodRoundLemma(String termination, int link, Term formula, String statement) {}
+
+    /**
+     * The first goal that stays open.
+     *
+     * @param claim the name of the author's claim
+     * @param system with the inferred invariants; if the claim is a property, it is an invariant here
+     * @param obligation of that system
+     * @param step a counterexample to it, if small groups have one
+     */
+    public record FirstOpenGoal(
+            String claim, RoundSystem system, ProofObligation obligation, Optional<Structure> step) {}
+
+    /**
+     * What was found.
+     *
+     * @param invariants their own obligations were proved for all n
+     * @param closed the names of the obligations that were proved with them
+     * @param candidates how many clauses were considered
+     * @param states how many states of executed runs these were tried on
+     * @param counterexamples how many counterexamples to induction chose among them
+     */
+    public record InferenceResult(
+            StopReason ending,
+            List<Invariant> invariants,
+            List<GoodRoundLemma> steps,
+            Set<String> closed,
+            Optional<FirstOpenGoal> open,
+            int candidates,
+            int states,
+            int counterexamples,
+            long effort) {
+        /** The Java of the invariants, then that of the steps. */
+        public List<String> statements() {
+            return Stream.concat(
+                            invariants.stream().map(Invariant::statement),
+                            steps.stream().map(GoodRoundLemma::statement))
+                    .toList();
+        }
+    }
+
+    private final InductionChecker induction;
+    private final ProofGraph graph;
+    private final InferenceBudget budget;
+    private final Set<String> closed = new LinkedHashSet<>();
+    private final List<ProofObligation> failed = new ArrayList<>();
+
+    private InvariantSearch(InductionChecker induction, ProofGraph graph, InferenceBudget budget) {
+        this.induction = induction;
+        this.graph = graph;
+        this.budget = budget;
+    }
+
+    /**
+     * Invariants that carry as many claims as possible. The result depends on the arguments alone.
+     *
+     * @param instances the protocol with the parameters that are allowed among so many processes
+     * @param reserved names that the invariants must not have, besides those that the system states
+     * @param effort the budget; the last question to the solver may exceed it
+     */
+    public static <P extends RoundProcess<?, ?>> InferenceResult run(
+            Protocol<P> protocol,
+            IntFunction<List<Protocol<P>>> instances,
+            Session session,
+            Prover prover,
+            Set<String> reserved,
+            long effort,
+            InvariantSearchListener progress) {
+        RoundSystem system = session.model();
+        InferenceBudget budget = new InferenceBudget(effort, prover::isCancelled);
+        StateAccessPaths parts = new StateAccessPaths(protocol, system);
+        ClauseGrammar grammar = DeepStack.call(() -> new ClauseGrammar(system, parts));
+        Map<Integer, List<Protocol<P>>> made = new HashMap<>();
+        IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
+        List<Integer> groups = groups(session, among, grammar);
+        ReachableStateSamples examples = new ReachableStateSamples(system, grammar, budget);
+        Stream.concat(groups.stream(), Stream.of(1, 2, 4, 5))
+                .distinct()
+                .forEach(n -> examples.include(n, among.apply(n)));
+        if (grammar.thresholds.stream()
+                .anyMatch(it ->
+                        Rewriting.contains(it, part -> part instanceof Apply apply && apply.is(Operator.DIV)))) {
+            // up to five processes, n / 3 is no more than one
+            examples.include(LiteralValuation.LARGEST_GROUP, among.apply(LiteralValuation.LARGEST_GROUP));
+        }
+        try (InductionChecker induction =
+                new InductionChecker(session, prover, groups, grammar.landmarks.carried, budget)) {
+            SupportingLemmaFinder supporter = new SupportingLemmaFinder(grammar, examples, induction, budget);
+            InitialLemmas stock = new InitialLemmas(
+                    grammar, new ConjectureGenerator(system, parts, grammar), induction, examples, supporter);
+            ProofGraph graph = new ProofGraph(induction, examples, supporter, stock, progress);
+            InvariantSearch search = new InvariantSearch(induction, graph, budget);
+            Set<String> taken = FoundNames.taken(system);
+            taken.addAll(reserved);
+            StopReason ending = groups.isEmpty()
+                    ? StopReason.STUCK
+                    : search.pursueAll(progress, () -> new SpecStatementWriter(protocol, parts, taken));
+            if (prover.isCancelled() || ending == StopReason.REFUTED) {
+                return new InferenceResult(
+                        prover.isCancelled() ? StopReason.CANCELLED : ending,
+                        List.of(),
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        0,
+                        examples.states(),
+                        0,
+                        budget.spent());
+            }
+            SpecStatementWriter statements = new SpecStatementWriter(protocol, parts, taken);
+            ProgramPoints points = induction.points;
+            List<Invariant> invariants = statements.of(graph.proved(point -> !points.isGap(point)));
+            RoundSystem stronger =
+                    system.withFound(invariants.stream().map(Invariant::claim).toList());
+            Optional<FirstOpenGoal> open = search.failed.stream()
+                    .findFirst()
+                    .map(it -> OpenClaimExplainer.of(it, stronger, graph::believed, prover, groups));
+            return new InferenceResult(
+                    ending,
+                    invariants,
+                    statements.steps(graph.proved(points::isGap), points),
+                    search.closed,
+                    open,
+                    supporter.candidates(),
+                    examples.states(),
+                    supporter.counterexamples(),
+                    budget.spent());
+        }
+    }
+
+    /** Two small groups. If possible, the first allows every parameter to be positive, so that it has faults, and no threshold there takes all processes. */
+    private static <P extends RoundProcess<?, ?>> List<Integer> groups(
+            Session session, IntFunction<List<Protocol<P>>> among, ClauseGrammar grammar) {
+        List<Integer> allowed = session.groups().allowed().stream()
+                .filter(n -> n <= LiteralValuation.LARGEST_GROUP)
+                .toList();
+        ToLongFunction<Integer> quorums = n -> among.apply(n).stream()
+                .filter(it -> !it.parameters().containsValue(0))
+                .mapToLong(it -> grammar.properQuorums(n, it.parameters()))
+                .max()
+                .orElse(-1);
+        // of equally good groups, max takes the first
+        Stream<Integer> faulty = IntStream.rangeClosed(FIRST_GROUP, LiteralValuation.LARGEST_GROUP - 1)
+                .boxed()
+                .filter(n -> quorums.applyAsLong(n) >= 0)
+                .max(Comparator.comparingLong(n -> n > LAST_CHEAP_GROUP ? 0 : quorums.applyAsLong(n)))
+                .stream();
+        return Stream.concat(faulty, allowed.stream().sorted(Comparator.comparing(n -> n < FIRST_GROUP)))
+                .distinct()
+                .limit(2)
+                .toList();
+    }
+
+    private StopReason pursueAll(InvariantSearchListener listener, Supplier<SpecStatementWriter> naming) {
+        StopReason ending = StopReason.PROVED;
+        for (InductionChecker.TargetObligation wanted : induction.wanted.stream()
+                .sorted(Comparator.comparingInt(InvariantSearch::rank))
+                .toList()) {
+            ProofObligation obligation = wanted.obligation();
+            if (failed.stream().anyMatch(it -> it.claim().equals(obligation.claim()))) {
+                continue;
+            }
+            budget.startGoal();
+            listener.pursues(obligation, budget::spent);
+            try {
+                if (!pursue(wanted)) {
+                    failed.add(obligation);
+                    ending = ending == StopReason.PROVED ? StopReason.STUCK : ending;
+                } else if (closed.contains(obligation.name())) {
+                    ProgramPoints points = induction.points;
+                    listener.closed(
+                            obligation,
+                            naming.get().of(graph.proved(point -> !points.isGap(point))),
+                            naming.get().steps(graph.proved(points::isGap), points));
+                }
+            } catch (InferenceBudget.BudgetSpentException e) {
+                failed.add(obligation);
+                ending = ending == StopReason.PROVED ? StopReason.EXHAUSTED : ending;
+            } catch (ArithmeticException e) {
+                // candidates are evaluated in long, which a counterexample can exceed
+                failed.add(obligation);
+                ending = ending == StopReason.PROVED ? StopReason.STUCK : ending;
+            } catch (ReachableStateSamples.Refuted e) {
+                return StopReason.REFUTED;
+            }
+        }
+        return ending;
+    }
+
+    /** What all proofs rest on comes first, then safety. */
+    private static int rank(InductionChecker.TargetObligation wanted) {
+        return switch (wanted.obligation().kind()) {
+            case INITIAL, KEPT, DEFINED -> 0;
+            case FOLLOWS -> 1;
+            case STEP, ENFORCED -> 2;
+            case IN_RANGE, LINK, POSSIBLE -> 3;
+        };
+    }
+
+    /** Whether the obligation needs no lemma, or has got some. */
+    private boolean pursue(InductionChecker.TargetObligation wanted) {
+        ProofObligation obligation = wanted.obligation();
+        List<ProofGraphNode> ways = wanted.ways();
+        if (ways.stream()
+                .anyMatch(way -> obligation.kind() == Obligation.Kind.IN_RANGE
+                        ? induction.isEvident(way, List.of())
+                        : (induction.isHard(way) && induction.isEvident(way, List.of()))
+                                || (induction
+                                                .check(way, List.of())
+                                                .counterexample()
+                                                .isEmpty()
+                                        && (induction.isEvident(way, List.of())
+                                                || !induction.failsInAnotherGroup(way))))) {
+            return true;
+        }
+        boolean isClosed = ways.stream()
+                .filter(way -> Obligations.smallestGroup(way.sequent) == 1)
+                .anyMatch(way -> graph.close(way, obligation));
+        if (isClosed) {
+            closed.add(obligation.name());
+        }
+        return isClosed;
+    }
+}

@@ -1,0 +1,29 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.Workers;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Follows a search on its thread, and has no influence on it.
+ *
+ * @hidden
+ */
+@Internal
+@FunctionalInterface
+public interface InvariantSearchListener extends Workers.Told {
+    /**
+     * The search turns to an obligation.
+     *
+     * @param spent the effort so far; another thread may get an earlier figure
+     */
+    default void pursues(ProofObligation obligation, LongSupplier spent) {}
+
+    /** The search has proved an obligation. The lemmas are those of all its proofs so far. */
+    default void closed(
+            ProofObligation obligation,
+            List<InvariantSearch.Invariant> invariants,
+            List<InvariantSearch.GoodRoundLemma> steps) {}
+}

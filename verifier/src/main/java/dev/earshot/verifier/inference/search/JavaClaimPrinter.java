@@ -1,0 +1,361 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.specs.PidSet;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Shape;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a formula as the Java of a claim, in which the state is {@code g} and the initial state {@code init}. */
+final class JavaClaimPrinter {
+    /** Java repeats shared parts, so a formula with more nodes is not written. */
+    private static final int LARGEST = 400;
+
+    private static final String VARIABLES = "pqrstuvw";
+
+    /** How tightly an expression binds. */
+    private enum Level {
+        CHOICE,
+        OR,
+        AND,
+        COMPARISON,
+        SUM,
+        PRODUCT,
+        ATOM
+    }
+
+    private record Text(String java, Level level) {
+        String at(Level least) {
+            return level.compareTo(least) < 0 ? "(" + java + ")" : java;
+        }
+    }
+
+    private final StateAccessPaths parts;
+    private final List<Var> scope;
+    private boolean hasFailed;
+    private boolean lacksProcess;
+    private int nodes;
+    private int arguments;
+
+    private JavaClaimPrinter(StateAccessPaths parts, List<Var> scope) {
+        this.parts = parts;
+        this.scope = new ArrayList<>(scope);
+    }
+
+    /**
+     * The Java, unless the term speaks of something that a claim cannot name.
+     *
+     * @param scope the free variables, which are called p, q and so on
+     */
+    static Optional<String> of(Term term, StateAccessPaths parts, List<Var> scope) {
+        JavaClaimPrinter writer = new JavaClaimPrinter(parts, scope);
+        String java = writer.text(term).java();
+        if (writer.lacksProcess) {
+            return of(term, parts, List.of(Var.fresh("p", Sort.PID))).map(body -> "g.forAll(p -> " + body + ")");
+        }
+        return writer.hasFailed ? Optional.empty() : Optional.of(java);
+    }
+
+    private static Text atom(String java) {
+        return new Text(java, Level.ATOM);
+    }
+
+    private Text failure() {
+        hasFailed = true;
+        return atom("");
+    }
+
+    private Text text(Term term) {
+        if (hasFailed || ++nodes > LARGEST) {
+            return failure();
+        }
+        if (term instanceof Literal literal) {
+            long value = literal.value();
+            return atom(
+                    term.sort() == Sort.BOOL
+                            ? Boolean.toString(value != 0)
+                            : value + (value == (int) value ? "" : "L"));
+        }
+        if (term instanceof Bind bind) {
+            return subset(bind).orElseGet(() -> bound(bind, 0));
+        }
+        if (!(term instanceof Apply apply)) {
+            return atom(process(term) + ".id()");
+        }
+        if (apply.symbol() instanceof Function function) {
+            return call(function, apply);
+        }
+        return apply.symbol() instanceof Operator operator ? operation(operator, apply) : constant(apply);
+    }
+
+    private Text operation(Operator operator, Apply apply) {
+        return switch (operator) {
+            case NOT -> negation(apply.argument(0));
+            case AND -> joined(apply, " && ", Level.AND, Level.AND);
+            case OR -> joined(apply, " || ", Level.OR, Level.COMPARISON);
+            case ITE ->
+                new Text(
+                        text(apply.argument(0)).at(Level.OR) + " ? " + branch(apply, 1) + " : " + branch(apply, 2),
+                        Level.CHOICE);
+            case EQ -> equality(apply.argument(0), apply.argument(1), true);
+            case LT, LE -> order(apply.argument(0), apply.argument(1), operator == Operator.LE ? "= " : " ");
+            case ADD ->
+                new Text(
+                        joined(apply, " + ", Level.SUM, Level.SUM)
+                                .java()
+                                .replace("+ -1 * ", "- ")
+                                .replace("+ -", "- "),
+                        Level.SUM);
+            case MUL -> joined(apply, " * ", Level.PRODUCT, Level.ATOM);
+            case DIV ->
+                new Text(
+                        text(apply.argument(0)).at(Level.PRODUCT) + " / "
+                                + text(apply.argument(1)).java(),
+                        Level.PRODUCT);
+        };
+    }
+
+    private String branch(Apply choice, int index) {
+        Term branch = choice.argument(index);
+        return isObject(choice) ? object(branch) : text(branch).at(Level.OR);
+    }
+
+    private Text joined(Apply apply, String operator, Level level, Level operands) {
+        if (apply.arguments().stream().anyMatch(each -> typeOf(each) == BigInteger.class)) {
+            return failure();
+        }
+        return new Text(
+                apply.arguments().stream()
+                        .map(each -> (mayOverflow(each) ? "(long) " : "")
+                                + text(each).at(operands))
+                        .collect(Collectors.joining(operator)),
+                level);
+    }
+
+    /** An inferred claim is proved without overflow, so its Java must not compute with a field as an int. */
+    private boolean mayOverflow(Term operand) {
+        return arguments == 0
+                && (parts.of(operand).isPresent() || (operand instanceof Apply choice && choice.is(Operator.ITE)))
+                && (typeOf(operand) == int.class || typeOf(operand) == Integer.class);
+    }
+
+    /** A key or an index keeps its type. */
+    private String argument(Term term) {
+        arguments++;
+        String java = text(term).java();
+        arguments--;
+        return java;
+    }
+
+    private Text negation(Term term) {
+        if (term instanceof Apply equal && equal.is(Operator.EQ)) {
+            return equality(equal.argument(0), equal.argument(1), false);
+        }
+        Text text = text(term);
+        String opposite =
+                text.java().replaceFirst(" != null$", " == null").replaceFirst("isPresent\\(\\)$", "isEmpty()");
+        return parts.of(term).isPresent() && !opposite.equals(text.java()) && !parts.mimicsOptional(text.java())
+                ? new Text(opposite, text.level())
+                : atom("!" + text.at(Level.ATOM));
+    }
+
+    private Class<?> typeOf(Term term) {
+        if (term instanceof Apply choice && choice.is(Operator.ITE)) {
+            // Java unboxes the branches only if their types differ
+            List<Class<?>> types = List.of(typeOf(choice.argument(1)), typeOf(choice.argument(2)));
+            return types.get(0) == types.get(1)
+                    ? types.get(0)
+                    : Stream.<Class<?>>of(Object.class, String.class, BigInteger.class, long.class)
+                            .filter(types::contains)
+                            .findFirst()
+                            .orElse(int.class);
+        }
+        return parts.of(term).<Class<?>>map(StateAccessPaths.Part::type).orElse(int.class);
+    }
+
+    private boolean isObject(Term term) {
+        return term.sort() instanceof Sort.Values || typeOf(term) == BigInteger.class || typeOf(term) == String.class;
+    }
+
+    private String object(Term term) {
+        String java = text(term).at(Level.ATOM);
+        return term.sort() == Sort.INT && !isObject(term) ? "java.math.BigInteger.valueOf(" + java + ")" : java;
+    }
+
+    /** From left to right: counts, the process that is counted, other processes, constants. */
+    private static int weight(Term term) {
+        if (Rewriting.contains(term, Bind.class::isInstance)) {
+            return Integer.MAX_VALUE;
+        }
+        if (term.free().isEmpty()) {
+            return Rewriting.functions(term).isEmpty() ? 0 : 1;
+        }
+        return term.free().contains(CandidateClause.R) ? 3 : 2;
+    }
+
+    private Text equality(Term left, Term right, boolean holds) {
+        if (weight(left) < weight(right)) {
+            return equality(/* left= */ right, /* right= */ left, holds);
+        }
+        Optional<Class<?>> kind = parts.caseOf(right);
+        if (kind.isPresent()) {
+            Text test = new Text(object(left) + " instanceof " + parts.name(kind.get()), Level.COMPARISON);
+            return holds ? test : atom("!" + test.at(Level.ATOM));
+        }
+        if (left.sort() instanceof Sort.Enumeration && typeOf(left) == Object.class) {
+            return failure();
+        }
+        if (isObject(left) || isObject(right)) {
+            return atom((holds ? "" : "!") + object(left) + ".equals(" + object(right) + ")");
+        }
+        boolean areBoxes = Stream.of(left, right)
+                .map(this::typeOf)
+                .allMatch(it -> it == Boolean.class || Number.class.isAssignableFrom(it));
+        if (areBoxes && typeOf(left) == typeOf(right)) {
+            return atom((holds ? "" : "!") + text(left).at(Level.ATOM) + ".equals("
+                    + text(right).java() + ")");
+        }
+        // an Integer equals no Long
+        return new Text(
+                (areBoxes ? "(long) " : "")
+                        + text(left).at(Level.SUM)
+                        + (holds ? " == " : " != ")
+                        + text(right).at(Level.SUM),
+                Level.COMPARISON);
+    }
+
+    private Text order(Term small, Term large, String orEqual) {
+        boolean isTurned = weight(small) < weight(large);
+        Term left = isTurned ? large : small;
+        Term right = isTurned ? small : large;
+        String operator = (isTurned ? " >" : " <") + orEqual;
+        return new Text(
+                left.sort() != Sort.INT || isObject(left) || isObject(right)
+                        ? object(left) + ".compareTo(" + object(right) + ")" + operator + "0"
+                        : text(left).at(Level.SUM) + operator + text(right).at(Level.SUM),
+                Level.COMPARISON);
+    }
+
+    private Text constant(Apply apply) {
+        if (!apply.is(Shape.Kind.CONSTANT)) {
+            return failure();
+        }
+        String name = ((Sort.Enumeration) apply.sort()).constants().get(((Shape) apply.symbol()).index());
+        return name.startsWith("\"")
+                ? atom(name)
+                : parts.all().stream()
+                        .filter(part -> part.function().result().equals(apply.sort())
+                                && part.type().isEnum())
+                        .findFirst()
+                        .map(part -> atom(parts.name(part.type()) + "." + name))
+                        .orElseGet(this::failure);
+    }
+
+    private String process(Term term) {
+        if (!(term instanceof Var variable)) {
+            return "g.at(" + text(term).java() + ")";
+        }
+        int index = scope.lastIndexOf(variable);
+        return index < 0 || index >= VARIABLES.length() || term.sort() != Sort.PID
+                ? failure().java()
+                : VARIABLES.substring(index, index + 1);
+    }
+
+    private String path(StateAccessPaths.Part part, Term owner) {
+        return part.path()
+                .replace("@", part.tense() == Tense.INITIAL ? "init.at(" + process(owner) + ")" : process(owner));
+    }
+
+    private Text call(Function function, Apply apply) {
+        Optional<StateAccessPaths.Part> part = parts.of(apply);
+        if (part.isPresent()) {
+            String java = path(part.get(), apply.argument(0));
+            return new Text(
+                    apply.arity() == 1 ? java : java.replace("#", argument(apply.argument(1))),
+                    java.endsWith(" != null") ? Level.COMPARISON : Level.ATOM);
+        }
+        if (apply.is(Function.N) || apply.is(Vocabulary.PHASE)) {
+            return atom("g." + function.name() + "()");
+        }
+        if (apply.is(Vocabulary.ALIVE)) {
+            return atom("g.alive(" + process(apply.argument(0)) + ")");
+        }
+        if (apply.is(Function.NUMBER) || apply.is(Function.POSITION)) {
+            return atom(process(apply.argument(0)) + (apply.is(Function.NUMBER) ? ".id().index()" : ".position()"));
+        }
+        lacksProcess |= scope.isEmpty();
+        if (apply.is(Vocabulary.COORDINATOR) || apply.is(Function.IN_TURN)) {
+            Term number = apply.argument(0);
+            return atom((apply.is(Function.IN_TURN) ? "p.inTurn(" : "p.rotating(")
+                    + (typeOf(number) == long.class ? "(int) " : "")
+                    + argument(number) + ")");
+        }
+        return function.role() == Role.PARAMETER && apply.arity() == 0 && parts.isVisible(Vocabulary.fieldOf(function))
+                ? atom("p." + Vocabulary.fieldOf(function))
+                : failure();
+    }
+
+    private Text bound(Bind bind, int index) {
+        if (index == bind.variables().size()) {
+            return text(bind.body());
+        }
+        Var variable = bind.variables().get(index);
+        scope.add(variable);
+        String method = bind.is(Binder.COUNT) ? "count" : bind.is(Binder.EXISTS) ? "exists" : "forAll";
+        String java = "g." + method + "(" + process(variable) + " -> "
+                + bound(bind, index + 1).java() + ")";
+        scope.remove(scope.size() - 1);
+        return atom(java);
+    }
+
+    private Optional<Text> subset(Bind bind) {
+        List<Term> sides = bind.body().operands(Operator.OR);
+        if (!bind.is(Binder.FOR_ALL) || sides.size() != 2) {
+            return Optional.empty();
+        }
+        List<Var> outer = bind.variables().subList(0, bind.variables().size() - 1);
+        Var element = bind.variables().get(outer.size());
+        List<Term> members = List.of(Terms.not(sides.get(0)), sides.get(1));
+        if (typeOf(members.get(0)) != typeOf(members.get(1))
+                || !members.stream().allMatch(each -> isMembership(each, element))) {
+            return Optional.empty();
+        }
+        scope.addAll(outer);
+        List<String> sets = members.stream()
+                .map(each -> path(parts.of(each).orElseThrow(), ((Apply) each).argument(0))
+                        .replace(".contains(#)", ""))
+                .toList();
+        String java = typeOf(members.get(0)) == PidSet.class
+                ? sets.get(0) + ".isSubsetOf(" + sets.get(1) + ")"
+                : sets.get(1) + ".containsAll(" + sets.get(0) + ")";
+        for (int i = outer.size() - 1; i >= 0; i--) {
+            java = "g.forAll(" + process(outer.get(i)) + " -> " + java + ")";
+            scope.remove(scope.size() - 1);
+        }
+        return Optional.of(atom(java));
+    }
+
+    private boolean isMembership(Term term, Var element) {
+        return parts.of(term).filter(StateAccessPaths.Part::isSet).isPresent()
+                && term instanceof Apply apply
+                && apply.argument(1).equals(element)
+                && !apply.argument(0).free().contains(element);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/** Finds a step that shows why a claim stays open. A state that merely violates a property would teach nothing. */
+final class OpenClaimExplainer {
+    private OpenClaimExplainer() {}
+
+    /** @param believed what the first state should satisfy besides the invariants, by its round */
+    static InvariantSearch.FirstOpenGoal of(
+            ProofObligation failed,
+            RoundSystem system,
+            IntFunction<List<Term>> believed,
+            Prover prover,
+            List<Integer> groups) {
+        boolean isProperty = failed.kind() == Obligation.Kind.FOLLOWS;
+        RoundSystem asked = isProperty ? asInvariant(system, failed.claim()) : system;
+        List<ProofObligation> candidates = Obligations.of(asked).stream()
+                .filter(it -> isProperty
+                        ? it.kind() == Obligation.Kind.KEPT && it.claim().equals(failed.claim())
+                        : it.name().equals(failed.name()))
+                .toList();
+        // a stronger property that is open too may exclude every step
+        for (IntFunction<List<Term>> assumed : List.<IntFunction<List<Term>>>of(believed, round -> List.of())) {
+            for (int n : failed.kind() == Obligation.Kind.POSSIBLE ? List.<Integer>of() : groups) {
+                for (ProofObligation each : candidates) {
+                    Sequent sequent = each.alternatives().get(0);
+                    List<Labelled> given = new ArrayList<>(sequent.hypotheses());
+                    assumed.apply(each.round())
+                            .forEach(formula -> given.add(new Labelled("believed " + given.size(), formula)));
+                    if (prover.refute(new Sequent(sequent.name(), given, sequent.goal()), n)
+                            instanceof SearchResult.Found found) {
+                        return new InvariantSearch.FirstOpenGoal(
+                                failed.claim(), asked, each, Optional.of(found.structure()));
+                    }
+                }
+            }
+        }
+        ProofObligation same = Obligations.of(system).stream()
+                .filter(it -> it.name().equals(failed.name()))
+                .findFirst()
+                .orElse(failed);
+        return new InvariantSearch.FirstOpenGoal(failed.claim(), system, same, Optional.empty());
+    }
+
+    private static RoundSystem asInvariant(RoundSystem system, String property) {
+        Set<String> others = FoundNames.taken(system);
+        others.remove(property);
+        return system.withClaims(others)
+                .with(system.claims().stream()
+                        .filter(it -> it.name().equals(property))
+                        .map(it -> new GuidedClaim(
+                                it.kind() == StatedClaim.Kind.PROPERTY
+                                        ? StatedClaim.Kind.INVARIANT
+                                        : StatedClaim.Kind.INVARIANT_SINCE_START,
+                                it.name(),
+                                it.where(),
+                                it.at(),
+                                it.guidance()))
+                        .toList());
+    }
+}

@@ -1,0 +1,239 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What code and claims compare with, and invariants may therefore use: thresholds, phase numbers, coordinators. */
+final class PredicateMiner {
+    /** Stands for the count in a threshold. */
+    private static final Var COUNT = Var.fresh("count", Sort.INT);
+
+    static final Term SOME = Terms.lt(Terms.integer(0), COUNT);
+    static final Term ALL = Terms.le(Terms.n(), COUNT);
+
+    /** Of larger constants, small groups and short runs say nothing. */
+    private static final int LARGEST_CONSTANT = 40;
+
+    /** Numbers and processes that fields are compared with. */
+    final Set<Term> quantities = new LinkedHashSet<>();
+    /** The comparisons that are made, of the processes p and q. */
+    final Set<Term> tests = new LinkedHashSet<>();
+    /** Each says that a count is large. */
+    final Set<Term> thresholds = new LinkedHashSet<>(List.of(ALL, SOME));
+
+    /** The thresholds that the senders reach when a guard passes, each with the symbols that the guard reads. */
+    final Map<Term, Set<Function>> ofSenders = new LinkedHashMap<>();
+
+    final Set<Sort> ordered = new HashSet<>(Set.of(Sort.INT));
+    final InputCarryingFields carried;
+    final boolean hasLiars;
+
+    /** The fields that keep a value which all processes compute alike, such as the size of a quorum. */
+    final Map<Function, Term> constants = new LinkedHashMap<>();
+
+    private final StateAccessPaths parts;
+
+    PredicateMiner(RoundSystem system, StateAccessPaths parts) {
+        this.parts = parts;
+        quantities.addAll(
+                List.of(Vocabulary.phase(), Terms.add(Vocabulary.phase(), Terms.integer(1)), Terms.integer(0)));
+        Premises premises = new Premises(system);
+        List<Term> formulas = new ArrayList<>(List.of(premises.initialState().formula()));
+        premises.given().forEach(given -> formulas.add(given.formula()));
+        system.rounds().forEach(round -> formulas.add(round.formula()));
+        Stream.concat(system.assumptions().stream(), system.claims().stream())
+                .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE)
+                .forEach(claim -> claim.at().forEach(at -> formulas.add(at.formula())));
+        for (RoundRelation round : system.rounds()) {
+            for (MailboxOperator operator : round.operators()) {
+                formulas.add(operator.member());
+                if (operator.kind() == MailboxOperator.Kind.MIN || operator.kind() == MailboxOperator.Kind.MAX) {
+                    ordered.add(operator.key().sort());
+                }
+            }
+        }
+        system.initial().updates().stream()
+                .filter(it -> it.arguments().size() == 1
+                        && it.value().sort() == Sort.INT
+                        && isConstant(it.value())
+                        && isNeverWritten(it.function(), system))
+                .forEach(it -> constants.put(it.function(), it.value()));
+        constants.forEach((field, value) -> tests.add(Terms.eq(Terms.apply(field, ClauseGrammar.P), value)));
+        for (Term formula : formulas) {
+            Rewriting.visit(
+                    Rewriting.replace(
+                            formula, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at))),
+                    this::notice);
+        }
+        if (system.speaksOf(Vocabulary.ALIVE)) {
+            Var process = Var.fresh("s", Sort.PID);
+            quantities.add(Terms.count(process, Terms.not(Terms.apply(Vocabulary.ALIVE, process))));
+            system.parameters().forEach(parameter -> quantities.add(Terms.apply(parameter)));
+        }
+        this.hasLiars =
+                system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
+        if (hasLiars) {
+            Set<Function> assumed = new HashSet<>();
+            system.assumptions()
+                    .forEach(it -> it.at().forEach(at -> assumed.addAll(Rewriting.functions(at.formula()))));
+            withoutLiars(system.parameters().stream().filter(assumed::contains).toList());
+        }
+        system.rounds().forEach(round -> premises.environment(round.index()).forEach(it -> formulas.add(it.formula())));
+        this.carried = new InputCarryingFields(system, formulas);
+    }
+
+    private static boolean isNeverWritten(Function field, RoundSystem system) {
+        return system.rounds().stream()
+                .flatMap(round -> round.updates().stream())
+                .filter(it -> it.function().equals(field))
+                .allMatch(it ->
+                        it.value().equals(Terms.apply(field, it.arguments().get(0))));
+    }
+
+    static boolean isComparison(Apply apply) {
+        return apply.is(Operator.EQ) || apply.is(Operator.LT) || apply.is(Operator.LE);
+    }
+
+    /** That the count reaches the threshold. */
+    static Term reached(Term threshold, Term count) {
+        return Rewriting.substitute(threshold, COUNT, count);
+    }
+
+    /** Of the messages that reach a threshold, some parameter bounds those that are altered. */
+    private void withoutLiars(List<Function> parameters) {
+        Map<Term, Set<Function>> ofMessages = new LinkedHashMap<>(ofSenders);
+        if (!parameters.isEmpty()) {
+            ofSenders.clear();
+        }
+        ofMessages.forEach((threshold, read) ->
+                parameters.forEach(liars -> threshold(reached(threshold, Terms.add(COUNT, Terms.apply(liars))), read)));
+    }
+
+    private void notice(Term term) {
+        if (!(term instanceof Apply apply)) {
+            return;
+        }
+        if (apply.is(Vocabulary.COORDINATOR) || apply.is(Function.IN_TURN)) {
+            quantities.addAll(instances(apply));
+        }
+        if (!isComparison(apply)) {
+            return;
+        }
+        if (!apply.is(Operator.EQ)) {
+            ordered.add(apply.argument(0).sort());
+        }
+        if (apply.argument(0).sort() != Sort.INT) {
+            return;
+        }
+        if (!Rewriting.contains(apply, it -> it instanceof Apply choice && choice.is(Operator.ITE))) {
+            tests.addAll(instances(apply));
+        }
+        for (int side = 0; side < 2; side++) {
+            if (apply.argument(side) instanceof Apply field
+                    && field.symbol() instanceof Function function
+                    && constants.keySet().stream()
+                            .noneMatch(it -> field.is(Tense.INITIAL.of(it)) || field.is(Tense.AFTER.of(it)))
+                    && (function.role() != Role.PARAMETER || field.is(Vocabulary.PHASE))) {
+                ConditionalBranches.outcomes(apply.argument(1 - side)).stream()
+                        .filter(PredicateMiner::isConstant)
+                        .forEach(it -> quantities.addAll(instances(it)));
+            }
+        }
+        if (!apply.is(Operator.EQ)) {
+            Term shape = Terms.rebuild(
+                    apply.symbol(),
+                    apply.arguments().stream().map(PredicateMiner::counted).toList());
+            threshold(shape, Rewriting.functions(apply));
+            threshold(Terms.not(shape), Rewriting.functions(apply));
+        }
+    }
+
+    /** A side of a comparison, where whatever varies is taken for a count. */
+    private static Term counted(Term side) {
+        if (isConstant(side)) {
+            return side;
+        }
+        return side instanceof Apply sum && (sum.is(Operator.ADD) || sum.is(Operator.MUL))
+                ? Terms.rebuild(
+                        sum.symbol(),
+                        sum.arguments().stream().map(PredicateMiner::counted).toList())
+                : COUNT;
+    }
+
+    private static boolean isConstant(Term term) {
+        return term.free().isEmpty()
+                && Rewriting.functions(term).stream()
+                        .allMatch(it ->
+                                it.role() == Role.PARAMETER && it.parameters().isEmpty());
+    }
+
+    private void threshold(Term shape, Set<Function> read) {
+        if (shape instanceof Apply apply
+                && isComparison(apply)
+                && isConstant(apply.argument(0))
+                && !isConstant(apply.argument(1))
+                && isSmall(apply)
+                && !Rewriting.functions(apply).contains(Vocabulary.PHASE)) {
+            thresholds.add(apply);
+            if (!apply.equals(SOME) && !apply.equals(ALL)) {
+                ofSenders.computeIfAbsent(apply, any -> new HashSet<>()).addAll(read);
+            }
+        }
+    }
+
+    static boolean isSmall(Term term) {
+        return !Rewriting.contains(
+                term,
+                it -> it instanceof Literal number
+                        && (number.value() > LARGEST_CONSTANT || number.value() < -LARGEST_CONSTANT));
+    }
+
+    /** The term said of p and q in either order; nothing if an invariant cannot say it. */
+    private List<Term> instances(Term term) {
+        List<Var> free = new ArrayList<>();
+        Rewriting.visit(term, it -> {
+            if (it instanceof Var variable && term.free().contains(variable) && !free.contains(variable)) {
+                free.add(variable);
+            }
+        });
+        if (free.size() > 2
+                || free.stream().anyMatch(it -> it.sort() != Sort.PID)
+                || !isSmall(term)
+                || JavaClaimPrinter.of(term, parts, free).isEmpty()) {
+            return List.of();
+        }
+        List<Term> instances = new ArrayList<>();
+        for (List<Var> order :
+                List.of(List.of(ClauseGrammar.P, ClauseGrammar.Q), List.of(ClauseGrammar.Q, ClauseGrammar.P))) {
+            Map<Var, Term> renamed = new HashMap<>();
+            free.forEach(variable -> renamed.put(variable, order.get(renamed.size())));
+            instances.add(Rewriting.substitute(term, renamed));
+        }
+        return instances;
+    }
+}

@@ -1,0 +1,271 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.specs.Global;
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.GoodPhaseWatch;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.sampling.GuidedRuns;
+import dev.earshot.specs.sampling.Sampler;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.transition.GoodRoundChain;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.validation.ExecutedStructure;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** States of executed runs: every invariant holds of them. */
+final class ReachableStateSamples {
+    /** After so many batches, few false clauses are left for a search among all clauses. */
+    static final int FOR_SEARCHING = 3;
+
+    /** The first batch is so many times smaller. It only thins out candidates that the solver checks anyway. */
+    private static final int FIRST_BATCH = 4;
+
+    private static final int VALUES = 3;
+    /** The rounds that a batch executes in the first group; the others get a quarter each. */
+    private static final int BATCH = 2_000;
+
+    private static final int MOST_BATCHES = 12;
+    private static final int MOST_INSTANCES = 6;
+
+    /** Ends a search when a run breaks a claim, which no invariant can mend. */
+    static final class Refuted extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private Refuted() {
+            super("a run violates a claim", null, false, false);
+        }
+    }
+
+    private final RoundSystem system;
+    private final ClauseGrammar grammar;
+    private final InferenceBudget budget;
+    private final List<Source<?>> sources = new ArrayList<>();
+    private final ProgramPoints points;
+    /** By their point. Views are only appended. */
+    private final Map<Integer, List<LiteralValuation>> views = new HashMap<>();
+
+    private final Set<Long> fingerprints = new HashSet<>();
+    private int states;
+    private int batches;
+
+    ReachableStateSamples(RoundSystem system, ClauseGrammar grammar, InferenceBudget budget) {
+        this.system = system;
+        this.grammar = grammar;
+        this.budget = budget;
+        this.points = new ProgramPoints(system);
+    }
+
+    /** Lets later batches run these instances among n processes, or some that are evenly spread among them. */
+    <P extends RoundProcess<?, ?>> void include(int n, List<Protocol<P>> instances) {
+        int rounds = sources.isEmpty() ? BATCH : n == 1 ? BATCH / 20 : BATCH / 4;
+        int taken = Math.min(MOST_INSTANCES, instances.size());
+        for (int i = 0; i < taken; i++) {
+            sources.add(new Source<>(
+                    instances.get(i * (instances.size() - 1) / Math.max(1, taken - 1)), n, rounds / taken));
+        }
+    }
+
+    /** Executes another batch of runs, unless the last one has shown nothing new. */
+    void extend() {
+        if (batches++ < MOST_BATCHES) {
+            sources.removeIf(source -> !source.findsMore());
+        }
+    }
+
+    void extendTo(int least) {
+        while (batches < least) {
+            extend();
+        }
+    }
+
+    int states() {
+        return states;
+    }
+
+    List<LiteralValuation> at(int point) {
+        return views.computeIfAbsent(point, any -> new ArrayList<>());
+    }
+
+    /** Takes a state that was not executed for an example, as far as these literals go. */
+    void accept(int point, List<LiteralValuation> state, BitSet literals) {
+        state.forEach(view -> at(point).add(view.restrictedTo(literals)));
+    }
+
+    /** Uniformly random runs pass through good phases, and guided ones reach rare states. */
+    private final class Source<P extends RoundProcess<?, ?>> {
+        private final Protocol<P> protocol;
+        private final int n;
+        private final int rounds;
+        private @Nullable GuidedRuns<P> guided;
+        private final int[] outline = grammar.outline();
+        private long shape;
+        private int left;
+        /** For each termination, the indices of the good rounds that may come next in this run. */
+        private final Map<String, List<Integer>> underWay = new HashMap<>();
+
+        Source(Protocol<P> protocol, int n, int rounds) {
+            this.protocol = protocol;
+            this.n = n;
+            this.rounds = rounds;
+        }
+
+        boolean findsMore() {
+            int known = fingerprints.size();
+            left = size();
+            for (Runnable kind : List.<Runnable>of(this::uniform, this::guided)) {
+                try {
+                    kind.run();
+                } catch (ProtocolException | IllegalArgumentException e) {
+                    // where runs cannot be made up, the solver's counterexamples do the same work more slowly
+
+                }
+            }
+            return fingerprints.size() > known;
+        }
+
+        private int size() {
+            return batches == 1 ? Math.max(1, rounds / FIRST_BATCH) : rounds;
+        }
+
+        private void uniform() {
+            if (Sampler.of(protocol, n)
+                    .partitionEvery(0)
+                    .values(VALUES)
+                    .seed(batches)
+                    .sample(done -> 3 * left > 2 * size(), this::observe)
+                    .failure()
+                    .isPresent()) {
+                throw new Refuted();
+            }
+        }
+
+        private void guided() {
+            if (guided == null) {
+                guided = new GuidedRuns<>(protocol, n, protocol.spec().assumptions(), VALUES, 0);
+                guided.observe(this::observe, usual -> batches % 3 == 0 ? usual : shape);
+            }
+            Set<String> claims = system.claims().stream()
+                    .filter(it -> it.kind() != StatedClaim.Kind.REACHABLE)
+                    .map(GuidedClaim::name)
+                    .collect(Collectors.toCollection(HashSet::new));
+            system.terminations().stream()
+                    .map(GoodRoundChain::name)
+                    .filter(points::hasGaps)
+                    .forEach(claims::add);
+            for (int run = 0; left-- > 0; run++) {
+                if (guided.run(claims, Math.max(12, 6 * system.rounds().size()), run % 4 == 0)
+                        .isPresent()) {
+                    throw new Refuted();
+                }
+            }
+        }
+
+        private void observe(Lockstep<P> run) {
+            left--;
+            budget.spend(InferenceBudget.STATE * n);
+            Set<Integer> reached = reached(run);
+            List<List<Object>> now = fields(run, run.now());
+            List<List<Object>> initial = fields(run, run.initial());
+            P any = run.now().processes().get(0);
+            ExecutedStructure.Executed executed = new ExecutedStructure.Executed(
+                    protocol.parameters(),
+                    run.now().phase(),
+                    any::rotating,
+                    run.now().alive(),
+                    HeardOfSets.silent(n),
+                    new TreeMap<>(Map.of(Tense.NOW, now, Tense.INITIAL, initial)));
+            try {
+                Structure state = ExecutedStructure.of(system, executed).toBuilder()
+                        .computed(
+                                Vocabulary.COORDINATOR,
+                                at -> new Value.Process(any.rotating((int) ((Value.Int) at.get(0)).value())
+                                        .index()))
+                        .build();
+                List<LiteralValuation> seen = grammar.views(state);
+                shape = (long) system.places().place(run.round()) * (n + 1)
+                        + (system.assumptions().isEmpty()
+                                ? 0
+                                : run.now().alive().size());
+                for (int literal : outline) {
+                    shape = shape * 1_000_003
+                            + (seen.stream().allMatch(view -> view.masks[literal] == view.everyone()) ? 1 : 0);
+                }
+                for (LiteralValuation view : seen) {
+                    long fingerprint = view.fingerprint();
+                    for (int point : reached) {
+                        if (fingerprints.add(fingerprint + point)) {
+                            at(point).add(view);
+                        }
+                    }
+                }
+                states++;
+            } catch (ArithmeticException e) {
+                // an input at the end of its range; other runs have smaller ones
+            }
+        }
+
+        /** The points at which the run stands. */
+        private Set<Integer> reached(Lockstep<P> run) {
+            int round = system.places().place(run.round());
+            Set<Integer> reached = new TreeSet<>(Set.of(round));
+            for (GoodPhases<P> chain : protocol.spec().terminations()) {
+                if (points.hasGaps(chain.name())) {
+                    List<Integer> next =
+                            run.reading("good phases of " + protocol.name(), () -> next(chain, run, round));
+                    underWay.put(chain.name(), next);
+                    next.forEach(link -> reached.add(points.before(chain.name(), link)));
+                }
+            }
+            return reached;
+        }
+
+        private List<Integer> next(GoodPhases<P> chain, Lockstep<P> run, int round) {
+            List<Integer> next = new ArrayList<>();
+            List<GoodPhases.Link<P>> links = chain.links();
+            for (int link : underWay.getOrDefault(chain.name(), List.of())) {
+                if (run.hasStepped() && link + 1 < links.size() && isGood(links.get(link), run)) {
+                    next.add(link + 1);
+                }
+            }
+            if (round == 0 && GoodPhaseWatch.canStart(chain, run)) {
+                next.add(0);
+            }
+            return next;
+        }
+
+        private boolean isGood(GoodPhases.Link<P> link, Lockstep<P> run) {
+            try {
+                return link.conditions().stream().allMatch(condition -> condition.allows(run.before()));
+            } catch (RuntimeException e) {
+                // the author's condition throws, which the verification reports
+                return false;
+            }
+        }
+
+        private List<List<Object>> fields(Lockstep<P> run, Global<P> state) {
+            return run.now().processes().stream()
+                    .map(p -> Arrays.asList(protocol.fields().values(state.at(p))))
+                    .toList();
+        }
+    }
+}

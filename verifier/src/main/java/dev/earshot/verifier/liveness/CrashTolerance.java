@@ -1,0 +1,132 @@
+package dev.earshot.verifier.liveness;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.liveness.LiveSetRequirements.Condition;
+import dev.earshot.verifier.transition.GoodRoundChain;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The {@link LiveSetRequirements} of a chain in words.
+ *
+ * @param crashes how many crashes the good rounds tolerate; absent if that depends on who crashes
+ * @param conditions what the live processes must meet, where the number does not say it all
+ * @param text one sentence, with all that it takes for granted
+ */
+record CrashTolerance(Optional<String> crashes, List<String> conditions, String text) {
+    /**
+     * The runtime promises n + 2 phases in a row. With up to n - 1 crashes, a chain of this many phases fits into them
+     * so that its coordinator is live.
+     */
+    private static final int PHASES = 3;
+
+    /** A longer formula is given by its name. */
+    private static final int READABLE = 160;
+
+    private static final Optional<String> NONE = Optional.of("none");
+
+    static CrashTolerance of(RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands) {
+        CrashTolerance bare = demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands);
+        return new CrashTolerance(
+                bare.crashes,
+                bare.conditions,
+                "the good rounds of \"" + chain.name() + "\" " + bare.text
+                        + String.join("", provisos(system, chain, demands)));
+    }
+
+    private static CrashTolerance ofQuorums(List<LiveQuorum> quorums) {
+        if (quorums.stream().anyMatch(LiveQuorum::needsAll)) {
+            return new CrashTolerance(NONE, List.of(), "tolerate no crash");
+        }
+        String crashes =
+                quorums.isEmpty() ? "fewer than n" : joined(quorums.stream().map(LiveQuorum::crashes));
+        if (quorums.stream().allMatch(LiveQuorum::isRelative)) {
+            return new CrashTolerance(
+                    Optional.of(crashes),
+                    List.of(),
+                    "tolerate " + crashes + (crashes.equals("at most 1") ? " crash" : " crashes"));
+        }
+        return new CrashTolerance(
+                Optional.of(crashes),
+                quorums.stream().map(CrashTolerance::text).toList(),
+                "tolerate crashes while " + joined(quorums.stream().map(LiveQuorum::live)) + " processes are live");
+    }
+
+    private static CrashTolerance ofConditions(LiveSetRequirements demands) {
+        List<String> conditions = Stream.concat(
+                        demands.others().stream().map(CrashTolerance::text),
+                        demands.quorums().stream().map(CrashTolerance::text))
+                .distinct()
+                .toList();
+        boolean isNone = demands.quorums().stream().anyMatch(LiveQuorum::needsAll)
+                || demands.others().stream().anyMatch(CrashTolerance::needsOneProcess);
+        return new CrashTolerance(
+                isNone ? NONE : Optional.empty(),
+                conditions,
+                (isNone ? "tolerate no crash in the worst case, and " : "") + "need that "
+                        + String.join(", and that ", conditions));
+    }
+
+    /** Whether it fails for good once one particular process has crashed. */
+    private static boolean needsOneProcess(Condition condition) {
+        Term formula = condition.formula();
+        return formula instanceof Apply it
+                && it.is(LiveProcessTerms.LIVE)
+                && (LiveProcessTerms.isConstant(formula)
+                        || (!condition.isOfGoodRound() && LiveProcessTerms.isOfRotatingCoordinator(formula)));
+    }
+
+    private static String text(LiveQuorum quorum) {
+        return (quorum.needsAll() ? "all" : quorum.live()) + " processes are live";
+    }
+
+    private static String text(Condition condition) {
+        Term formula = LiveProcessTerms.bySize(condition.formula());
+        String text = formula instanceof Apply it && it.is(LiveProcessTerms.LIVE)
+                ? LiveProcessTerms.text(it.argument(0)) + " is live"
+                : "(" + LiveProcessTerms.text(formula) + ") holds";
+        if (text.length() > READABLE) {
+            return "\"" + condition.name() + "\" holds in " + condition.round() + " if just the live are heard";
+        }
+        return LiveProcessTerms.isConstant(formula)
+                ? text
+                : text + (condition.isOfGoodRound() ? " in " : " in every ") + condition.round();
+    }
+
+    private static List<String> provisos(RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands) {
+        List<String> provisos = new ArrayList<>();
+        if (demands.needsCoordinator() && demands.quorums().stream().noneMatch(LiveQuorum::needsAll)) {
+            provisos.add(", in a phase whose coordinator is live");
+        }
+        if (system.rounds().stream().anyMatch(round -> round.arrival().isPresent())) {
+            provisos.add(", if no message is altered");
+        }
+        if (LiveSetRequirements.conditions(system, chain).stream().anyMatch(it -> mentions(it, Vocabulary.ALIVE))) {
+            provisos.add(", if the live processes were heard in all earlier rounds");
+        }
+        int phases = (chain.links().size() - 1) / system.places().perPhase() + 1;
+        if (phases > PHASES) {
+            provisos.add("; they take " + phases + " phases in a row");
+        }
+        chain.start()
+                .ifPresent(start ->
+                        provisos.add("; they start from \"" + start.name() + "\", which is not shown to recur"));
+        return provisos;
+    }
+
+    private static boolean mentions(Condition condition, Function function) {
+        return Rewriting.functions(condition.formula()).contains(function);
+    }
+
+    private static String joined(Stream<String> bounds) {
+        return bounds.collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,211 @@
+package dev.earshot.verifier.reduction.quorums;
+
+import static dev.earshot.verifier.formula.Terms.add;
+import static dev.earshot.verifier.formula.Terms.and;
+import static dev.earshot.verifier.formula.Terms.apply;
+import static dev.earshot.verifier.formula.Terms.count;
+import static dev.earshot.verifier.formula.Terms.integer;
+import static dev.earshot.verifier.formula.Terms.le;
+import static dev.earshot.verifier.formula.Terms.n;
+import static dev.earshot.verifier.formula.Terms.not;
+import static dev.earshot.verifier.formula.Terms.or;
+import static dev.earshot.verifier.formula.Terms.sub;
+import static dev.earshot.verifier.reduction.quorums.QuorumSetSelector.central;
+import static dev.earshot.verifier.reduction.quorums.QuorumSetSelector.near;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Axioms on how many honest members a set has, and how many liars. They are true whichever set is taken for the liars:
+ * each says that an inequality of sizes holds, or names a process that breaks it.
+ *
+ * @hidden
+ */
+@Internal
+public final class QuorumAxioms {
+    private final Function size;
+    private final Function membership;
+    private final Term liars;
+    final Var s;
+    final Var t;
+    final Var u;
+
+    /**
+     * For one set of liars, which has no variables.
+     *
+     * @param size gives the size of a set
+     * @param membership tells whether a process is in a set
+     */
+    public QuorumAxioms(Function size, Function membership, Term liars) {
+        this.size = size;
+        this.membership = membership;
+        this.liars = liars;
+        this.s = Var.fresh("s", liars.sort());
+        this.t = Var.fresh("t", liars.sort());
+        this.u = Var.fresh("u", liars.sort());
+    }
+
+    /** The function that gives the number of the members of a set that are no liars. */
+    static Function honestMembers(Sort sets) {
+        return Function.of("honest members", List.of(sets), Sort.INT, Role.SET);
+    }
+
+    /** Notes what the number of honest members means. */
+    public void define(DerivationTrail trail) {
+        Var q = Var.fresh("q", Sort.PID);
+        trail.defined(honest(s), count(q, and(in(q, s), isHonest(q))));
+    }
+
+    /** The axioms of all sets. */
+    public List<TriggeredAxiom> axioms() {
+        List<TriggeredAxiom> axioms = new ArrayList<>(ofOneSet());
+        axioms.addAll(List.of(moreHonest(), moreLying(), honestInBoth(), heardButNotCounted(), countedTwice()));
+        return axioms;
+    }
+
+    /** Further axioms: sets meet among the liars too, and there is an honest process to speak of unless all lie. */
+    public List<TriggeredAxiom> ofBothSides() {
+        Term common = witness("lying in both", s, t);
+        Term honest = witness("honest in both", s, t);
+        Term meet = and(in(common, liars), in(common, s), in(common, t));
+        List<TriggeredAxiom> axioms = new ArrayList<>();
+        axioms.add(ofTwo("lying in both", or(le(add(lying(s), lying(t)), size(liars)), meet)));
+        axioms.addAll(ofSomebody());
+        axioms.add(TriggeredAxiom.of("focus", near(honest), central(s), central(t), honest));
+        return axioms;
+    }
+
+    List<TriggeredAxiom> ofSomebody() {
+        Term somebody = witness("somebody honest");
+        return List.of(
+                TriggeredAxiom.of("somebody honest", or(le(honest(), integer(0)), isHonest(somebody))),
+                TriggeredAxiom.of("focus", near(somebody)));
+    }
+
+    List<TriggeredAxiom> ofOneSet() {
+        Term zero = integer(0);
+        Term member = witness("honest member", s);
+        Term outsider = witness("honest outsider", s);
+        Term liar = witness("lying member", s);
+        Term other = witness("lying outsider", s);
+        Term bounds = and(le(zero, honest(s)), le(honest(s), honest()), le(zero, lying(s)), le(lying(s), size(liars)));
+        return List.of(
+                TriggeredAxiom.of("liars", and(le(integer(1), n()), le(zero, size(liars)), le(size(liars), n()))),
+                TriggeredAxiom.of("parts", bounds, size(s)),
+                TriggeredAxiom.of("focus", near(member), central(s), member),
+                ofOne("honest member", or(le(honest(s), zero), and(isHonest(member), in(member, s)))),
+                ofOne("honest outsider", or(le(honest(), honest(s)), and(isHonest(outsider), not(in(outsider, s))))),
+                ofOne("lying member", or(le(lying(s), zero), and(in(liar, liars), in(liar, s)))),
+                ofOne("lying outsider", or(le(size(liars), lying(s)), and(in(other, liars), not(in(other, s))))));
+    }
+
+    TriggeredAxiom moreHonest() {
+        Term more = witness("more honest", s, t);
+        return ofTwo("more honest", or(le(honest(s), honest(t)), and(isHonest(more), in(more, s), not(in(more, t)))));
+    }
+
+    TriggeredAxiom moreLying() {
+        Term liar = witness("more lying", s, t);
+        return ofTwo("more lying", or(le(lying(s), lying(t)), and(in(liar, liars), in(liar, s), not(in(liar, t)))));
+    }
+
+    TriggeredAxiom honestInBoth() {
+        Term common = witness("honest in both", s, t);
+        return ofTwo(
+                "honest in both",
+                or(le(add(honest(s), honest(t)), honest()), and(isHonest(common), in(common, s), in(common, t))));
+    }
+
+    /** Here and in the next, t is a part of the mailbox u. That is why they are chosen; they are true of any three sets. */
+    TriggeredAxiom heardButNotCounted() {
+        Term missed = witness("heard but not counted", s, t, u);
+        Term arrive = le(add(honest(s), honest(u)), add(honest(), honest(t)));
+        return TriggeredAxiom.of(
+                "heard but not counted",
+                or(arrive, and(isHonest(missed), in(missed, s), in(missed, u), not(in(missed, t)))),
+                near(s),
+                size(s),
+                partOf(t, u));
+    }
+
+    private TriggeredAxiom countedTwice() {
+        Term twice = witness("counted twice", s, t, u);
+        Term fit = le(add(size(s), size(t)), size(u));
+        Term beyond = or(and(in(twice, s), in(twice, t)), and(or(in(twice, s), in(twice, t)), not(in(twice, u))));
+        return TriggeredAxiom.of("counted twice", or(fit, beyond), partOf(s, u), partOf(t, u));
+    }
+
+    /** Marks a part of a mailbox, with variables, to be compared with the whole. */
+    public TriggeredAxiom inMailbox(Term part, Term mailbox) {
+        Term marks = and(partOf(part, mailbox), near(mailbox), isMentioned(mailbox));
+        return TriggeredAxiom.of("focus", marks, near(part), size(part));
+    }
+
+    /** Marks what one central receiver counts, a set with variables, to be counted for each other one too. */
+    public TriggeredAxiom forOtherReceivers(Term part, Var receiver) {
+        Map<Var, Term> renewed = new HashMap<>();
+        part.free().forEach(variable -> renewed.put(variable, variable.renewed()));
+        Term other = Rewriting.substitute(part, renewed);
+        Term same = Rewriting.substitute(other, (Var) renewed.getOrDefault(receiver, receiver), receiver);
+        Term marks = and(central(same), near(same), isMentioned(same));
+        return TriggeredAxiom.of("focus", marks, central(other), size(other), central(part));
+    }
+
+    /** True, and brings the size into the solver's sight. */
+    Term isMentioned(Term set) {
+        return le(integer(0), size(set));
+    }
+
+    static Term partOf(Term part, Term whole) {
+        return apply(Function.of("part of", List.of(part.sort(), whole.sort()), Sort.BOOL, Role.SEED), part, whole);
+    }
+
+    private TriggeredAxiom ofOne(String name, Term matrix) {
+        return TriggeredAxiom.of(name, matrix, near(s), size(s));
+    }
+
+    private TriggeredAxiom ofTwo(String name, Term matrix) {
+        return TriggeredAxiom.of(name, matrix, near(s), size(s), near(t), size(t));
+    }
+
+    Term size(Term set) {
+        return apply(size, set);
+    }
+
+    private Term honest() {
+        return sub(n(), size(liars));
+    }
+
+    private Term honest(Term set) {
+        return apply(honestMembers(set.sort()), set);
+    }
+
+    private Term lying(Term set) {
+        return sub(size(set), honest(set));
+    }
+
+    private Term isHonest(Term process) {
+        return not(in(process, liars));
+    }
+
+    Term in(Term process, Term set) {
+        return apply(membership, process, set);
+    }
+
+    static Term witness(String name, Term... sets) {
+        List<Sort> sorts = Arrays.stream(sets).map(Term::sort).toList();
+        return apply(Function.of(name, sorts, Sort.PID, Role.SKOLEM), sets);
+    }
+}

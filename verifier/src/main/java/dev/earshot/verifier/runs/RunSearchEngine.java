@@ -1,0 +1,36 @@
+package dev.earshot.verifier.runs;
+
+import dev.earshot.specs.lockstep.Trace;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+
+/** A method of searching runs. Every run that it reports was executed on the real code. */
+interface RunSearchEngine {
+    /** The three methods. */
+    enum Kind {
+        EXPLICIT,
+        BOUNDED,
+        SAMPLING
+    }
+
+    /**
+     * How far a search came.
+     *
+     * @param effort the solver's effort
+     * @param cutAt the smallest group in which the budget ended an exhaustive search
+     * @param limits clauses for a report that say where it stopped
+     */
+    record Coverage(long effort, OptionalInt cutAt, List<String> limits) {
+        /** Nothing to report. */
+        static final Coverage NONE = new Coverage(0, OptionalInt.empty(), List.of());
+    }
+
+    /**
+     * Searches runs for the query's goal, within its bounds and budget.
+     *
+     * @param found is given each run as soon as it is found, with the name of its claim
+     * @throws IllegalArgumentException if this method cannot express the goal
+     */
+    Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found);
+}

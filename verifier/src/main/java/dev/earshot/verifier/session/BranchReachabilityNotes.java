@@ -1,0 +1,73 @@
+package dev.earshot.verifier.session;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.store.TaskResultCache;
+import dev.earshot.verifier.transition.RoundRelation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The notes on which branches of the code can be taken: a task for each round.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class BranchReachabilityNotes {
+    private final List<RoundRelation> rounds;
+    private final Branches branches;
+    private final List<Future<Branches.Obstacles>> found = new ArrayList<>();
+
+    /** Queues the tasks. */
+    public BranchReachabilityNotes(
+            Session session, Settings settings, TaskResultCache results, VerificationScheduler scheduler) {
+        this.rounds = session.model().rounds();
+        this.branches = new Branches(
+                scheduler.prover(Branches.limited(settings)), session.model(), session.groups(), settings.nMax());
+        for (RoundRelation round : rounds) {
+            found.add(scheduler.later(
+                    "branches of " + round.name(),
+                    () -> results.of(Branches.Obstacles.class, () -> List.of(branches.inputs(round), settings))
+                            .orElse(() -> branches.obstacles(round))));
+        }
+    }
+
+    /** How many branches can be taken, and a line for each that cannot, or of which it is not known. */
+    public ReportNotes await() {
+        List<String> lines = new ArrayList<>();
+        List<String> dead = new ArrayList<>();
+        boolean isExact = true;
+        int written = 0;
+        for (RoundRelation round : rounds) {
+            Branches.Obstacles obstacles = Workers.result(found.get(round.index()));
+            lines.addAll(branches.lines(round, obstacles));
+            dead.addAll(branches.lines(
+                    round,
+                    new Branches.Obstacles(obstacles.all().stream()
+                            .filter(each -> each.isProved()
+                                    && !round.branches()
+                                            .get(each.branch())
+                                            .taken()
+                                            .equals(Literal.FALSE))
+                            .toList())));
+            isExact &= obstacles.all().stream().allMatch(Branches.Obstacle::isProved);
+            written += round.branches().size();
+        }
+        if (written > 0) {
+            lines.add(
+                    0,
+                    (isExact ? "" : "at least ") + (written - lines.size()) + " of " + written
+                            + " branches of send and update can be taken from a state that satisfies the invariants");
+        }
+        // several branches of one line may read the same
+        return new ReportNotes(
+                lines.stream().distinct().toList(),
+                lines.stream().filter(line -> !dead.contains(line)).collect(Collectors.toSet()));
+    }
+}

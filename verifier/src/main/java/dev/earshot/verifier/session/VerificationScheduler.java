@@ -1,0 +1,124 @@
+package dev.earshot.verifier.session;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.Settings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the tasks of one verification, and cancels them. The obligations come first; all other tasks use the threads
+ * that these leave idle. It decides when a task runs, and has no influence on a result.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class VerificationScheduler implements AutoCloseable {
+    private final Workers workers;
+    private final Workers.Told told;
+    private final List<Prover> provers = new ArrayList<>();
+    private final CountDownLatch cancelled = new CountDownLatch(1);
+    private final AtomicInteger known = new AtomicInteger();
+    private final AtomicInteger done = new AtomicInteger();
+
+    /** Creates this many threads. */
+    public VerificationScheduler(int threads, Workers.Told told) {
+        this.workers = new Workers(threads, told);
+        this.told = told;
+    }
+
+    /** The threads, for tasks that come first. */
+    public Workers workers() {
+        return workers;
+    }
+
+    /** A task that reports its name when it is done. It has not been queued. */
+    public <R> FutureTask<R> task(String name, Supplier<R> work) {
+        known.incrementAndGet();
+        return new FutureTask<>(() -> {
+            R result = work.get();
+            told.at(done.incrementAndGet(), known.get(), name);
+            return result;
+        });
+    }
+
+    /** Queues a task that comes first. */
+    public <R> Future<R> first(String name, Supplier<R> work) {
+        FutureTask<R> task = task(name, work);
+        workers.queue(task, Workers.Rank.FIRST);
+        return task;
+    }
+
+    /** Queues a task for an idle thread. */
+    public <R> Future<R> later(String name, Supplier<R> work) {
+        FutureTask<R> task = task(name, work);
+        queue(task);
+        return task;
+    }
+
+    /** Queues an existing task for an idle thread. The task may have run already. */
+    public void queue(FutureTask<?> task) {
+        workers.queue(task, Workers.Rank.LATER);
+    }
+
+    /** Gives the task a thread of its own if it has not begun after this time, since it may cancel those before it. */
+    public void atTheLatest(Duration delay, FutureTask<?> task) {
+        Workers.daemon(() -> {
+                    try {
+                        if (!cancelled.await(delay.toMillis(), TimeUnit.MILLISECONDS)) {
+                            task.run();
+                        }
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                })
+                .start();
+    }
+
+    /** A prover that is cancelled with the verification. */
+    public Prover prover(Settings settings) {
+        Prover prover = new Prover(settings);
+        synchronized (provers) {
+            provers.add(prover);
+        }
+        if (isCancelled()) {
+            prover.cancel();
+        }
+        return prover;
+    }
+
+    /** How many checks of its provers timed out before using up their effort. */
+    public int stoppedByClock() {
+        synchronized (provers) {
+            return provers.stream().mapToInt(Prover::stoppedByClock).sum();
+        }
+    }
+
+    /** Makes running and later tasks end soon; callable from any thread. */
+    public void cancel() {
+        cancelled.countDown();
+        synchronized (provers) {
+            provers.forEach(Prover::cancel);
+        }
+    }
+
+    /** Whether results may be incomplete. */
+    public boolean isCancelled() {
+        return cancelled.getCount() == 0;
+    }
+
+    @Override
+    public void close() {
+        cancel();
+        workers.close();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.earshot.verifier.smt.script;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.kernel.Kernel;
+import dev.earshot.verifier.kernel.SideConditionException;
+import dev.earshot.verifier.reduction.Clause;
+import dev.earshot.verifier.reduction.Leaf;
+import dev.earshot.verifier.reduction.derivation.ClauseDeriver;
+import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the kernel makes of one clause that a proof used.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public sealed interface ClauseDerivation {
+    /** The hypothesis or axiom that the clause is said to come from. */
+    String origin();
+
+    /**
+     * The clause is derived if all these scripts are unsatisfiable.
+     *
+     * @hidden
+     */
+    record Steps(String origin, List<String> scripts) implements ClauseDerivation {}
+
+    /**
+     * The derivation breaks a side condition of a rule.
+     *
+     * @hidden
+     */
+    record Refused(String origin, String why) implements ClauseDerivation {}
+
+    /**
+     * No derivation could be written down, which says nothing against the clause.
+     *
+     * @hidden
+     */
+    record Missing(String origin, String why) implements ClauseDerivation {}
+
+    /** One for each clause. They share a kernel, so that a symbol has the same meaning in all of them. */
+    static List<ClauseDerivation> of(Leaf leaf, DerivationTrail trail, List<Clause> clauses) {
+        try {
+            Kernel kernel = new Kernel(leaf.premises());
+            ClauseDeriver deriver = new ClauseDeriver(kernel, trail);
+            return clauses.stream().map(clause -> of(kernel, deriver, clause)).toList();
+        } catch (SideConditionException | ArithmeticException e) {
+            return clauses.stream().map(clause -> failed(clause, e)).toList();
+        }
+    }
+
+    private static ClauseDerivation of(Kernel kernel, ClauseDeriver deriver, Clause clause) {
+        try {
+            String title = "a ground step in the derivation of: " + clause.origin();
+            List<Term> steps = kernel.certify(deriver.derive(clause.matrix()), clause.matrix());
+            return new Steps(
+                    clause.origin(),
+                    steps.stream().map(step -> SmtLibWriter.step(title, step)).toList());
+        } catch (SideConditionException | ArithmeticException e) {
+            return failed(clause, e);
+        }
+    }
+
+    private static ClauseDerivation failed(Clause clause, RuntimeException cause) {
+        return cause instanceof SideConditionException
+                ? new Refused(clause.origin(), String.valueOf(cause.getMessage()))
+                : new Missing(clause.origin(), "an integer exceeds the range of long");
+    }
+}

@@ -1,0 +1,215 @@
+package dev.earshot.verifier.smt.strategy;
+
+import static dev.earshot.verifier.reduction.Tier.EAGER;
+import static dev.earshot.verifier.reduction.Tier.LEAN;
+import static dev.earshot.verifier.reduction.Tier.NARROW;
+import static dev.earshot.verifier.reduction.Tier.QUORUMS;
+import static dev.earshot.verifier.reduction.Tier.RICH;
+import static dev.earshot.verifier.reduction.Tier.SENDERS;
+import static dev.earshot.verifier.reduction.Tier.SHALLOW;
+import static dev.earshot.verifier.reduction.Tier.SIDES;
+import static dev.earshot.verifier.reduction.Tier.SPARSE;
+import static dev.earshot.verifier.reduction.Tier.TRIPLES;
+import static dev.earshot.verifier.reduction.Tier.WHOLE;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One way to search for a proof. No strategy can prove what is false, so the table decides only what is found, and how
+ * soon.
+ *
+ * @param tier whose budget and seed it takes from the settings
+ * @param tenths how much of that budget one check may use
+ * @hidden
+ */
+@Internal
+public record ProofStrategy(
+        Stage stage,
+        Tier tier,
+        ClauseEncoding encoding,
+        Premises premises,
+        CaseSplitting cases,
+        SequentPreprocessing form,
+        StrategyApplicability scope,
+        int tenths) {
+    /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
+    public static final List<ProofStrategy> TABLE = List.of(
+            new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER)
+                    .normalised()
+                    .with(EncodingFeature.LARGE_SETS),
+            new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.SPLIT)
+                    .normalised()
+                    .with(EncodingFeature.LARGE_SETS),
+            new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
+                    .normalised()
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.SPLIT)
+                    .normalised()
+                    .with(EncodingFeature.PROGRESSIONS)
+                    .taking(4)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.SHORT, SPARSE, Premises.ALL, CaseSplitting.UNGUESSED)
+                    .onlyFor(StrategyApplicability.NESTED_COUNTS),
+            new ProofStrategy(Stage.SHORT, LEAN, Premises.ALL, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER),
+            new ProofStrategy(Stage.SHORT, NARROW, Premises.NEEDED, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.SHORT, SENDERS, Premises.NEEDED, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.SHORT, WHOLE, Premises.NEEDED, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.SHORT, LEAN, Premises.NEEDED, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.SHORT, SIDES, Premises.ALL, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.SHORT, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
+                    .normalised()
+                    .with(EncodingFeature.PROGRESSIONS, EncodingFeature.SUBGROUPS)
+                    .onlyFor(StrategyApplicability.POSITIONS),
+            new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
+                    .normalised()
+                    .with(EncodingFeature.DOUBLE_COUNTING)
+                    .onlyFor(StrategyApplicability.RELATIONS),
+            new ProofStrategy(Stage.LONG, SHALLOW, Premises.ALL, CaseSplitting.SPLIT)
+                    .in(SequentPreprocessing.BY_POSITIONS)
+                    .onlyFor(StrategyApplicability.NEIGHBOURS),
+            new ProofStrategy(Stage.LONG, WHOLE, Premises.ALL, CaseSplitting.SPLIT)
+                    .in(SequentPreprocessing.BY_POSITIONS)
+                    .onlyFor(StrategyApplicability.NEIGHBOURS),
+            new ProofStrategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            new ProofStrategy(Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.COUNTS),
+            new ProofStrategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
+
+    /** One with the tier's preset, for any sequent as it is. */
+    public ProofStrategy(Stage stage, Tier tier, Premises premises, CaseSplitting cases) {
+        this(
+                stage,
+                tier,
+                preset(tier),
+                premises,
+                cases,
+                SequentPreprocessing.PLAIN,
+                StrategyApplicability.ANY,
+                stage.isShort() ? 1 : 10);
+    }
+
+    /** The encoding that the tier names. */
+    public static ClauseEncoding preset(Tier tier) {
+        return switch (tier) {
+            case LEAN -> ClauseEncoding.LEAN;
+            case WHOLE -> ClauseEncoding.WHOLE;
+            case TRIPLES -> ClauseEncoding.TRIPLES;
+            case EAGER -> ClauseEncoding.EAGER;
+            case RICH -> ClauseEncoding.RICH;
+            case SENDERS -> ClauseEncoding.SENDERS;
+            case NARROW -> ClauseEncoding.NARROW;
+            case QUORUMS -> ClauseEncoding.QUORUMS;
+            case SIDES -> ClauseEncoding.SIDES;
+            case SPARSE -> ClauseEncoding.SPARSE;
+            case SHALLOW -> ClauseEncoding.SHALLOW;
+        };
+    }
+
+    private ProofStrategy normalised() {
+        return in(SequentPreprocessing.NORMAL).with(EncodingFeature.GUARDS, EncodingFeature.TALLIES);
+    }
+
+    private ProofStrategy with(EncodingFeature... more) {
+        return new ProofStrategy(stage, tier, encoding.with(more), premises, cases, form, scope, tenths);
+    }
+
+    private ProofStrategy in(SequentPreprocessing other) {
+        return new ProofStrategy(stage, tier, encoding, premises, cases, other, scope, tenths);
+    }
+
+    private ProofStrategy taking(int other) {
+        return new ProofStrategy(stage, tier, encoding, premises, cases, form, scope, other);
+    }
+
+    private ProofStrategy onlyFor(StrategyApplicability other) {
+        return new ProofStrategy(stage, tier, encoding, premises, cases, form, other, tenths);
+    }
+
+    /** Whether it adds anything to the others for this sequent. */
+    public boolean appliesTo(Sequent sequent) {
+        return scope.includes(sequent);
+    }
+
+    @Override
+    public String toString() {
+        Stream<EncodingFeature> added =
+                encoding.features().stream().filter(it -> !preset(tier).has(it)).sorted();
+        return Stream.concat(Stream.of(stage, tier, premises, cases, form), added)
+                .map(Object::toString)
+                .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * How far a search has come.
+     *
+     * @hidden
+     */
+    public enum Stage {
+        /** What proves most obligations. It needs no search of small groups. */
+        FIRST,
+        /** The other short attempts. */
+        SHORT,
+        /** Attempts with their whole budget. */
+        LONG,
+        /** The attempt with most instances. */
+        LAST;
+
+        /** Whether a check gets a part of the budget, and the solver splits on the oldest instances first. */
+        public boolean isShort() {
+            return this == FIRST || this == SHORT;
+        }
+    }
+
+    /**
+     * Which hypotheses the solver gets.
+     *
+     * @hidden
+     */
+    public enum Premises {
+        /** All of them. */
+        ALL,
+        /** All, but only if the strategy before ran out of instances: its normal form may have dropped too much. */
+        ALL_IF_STUCK,
+        /** Those without which a small group has a counterexample. */
+        NEEDED,
+        /** Those, and then all if the solver runs out of instances: only larger groups may need the others. */
+        NEEDED_OR_ALL
+    }
+
+    /**
+     * Who distinguishes the cases of a hypothesis that is a disjunction with quantifiers.
+     *
+     * @hidden
+     */
+    public enum CaseSplitting {
+        /** The solver, in one check. That is cheaper where the hypothesis is irrelevant. */
+        BY_SOLVER,
+        /** Each case is a leaf, in which its witnesses are constants. */
+        SPLIT,
+        /** As {@link #SPLIT}, but no witness is guessed for the goal. */
+        UNGUESSED
+    }
+}

@@ -1,0 +1,24 @@
+package dev.earshot.verifier.smt.strategy;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.reduction.normal.SequentNormaliser;
+
+/** How a strategy rewrites a sequent before it is split. */
+public enum SequentPreprocessing {
+    /** Not at all. */
+    PLAIN,
+    /** To its normal form. */
+    NORMAL,
+    /** The first process and neighbours are known by their positions only. */
+    BY_POSITIONS;
+
+    /** A sequent that is valid only if the given one is. */
+    public Sequent of(Sequent plain) {
+        return switch (this) {
+            case PLAIN -> plain;
+            case NORMAL -> SequentNormaliser.of(plain);
+            case BY_POSITIONS -> Splitting.byPositions(plain);
+        };
+    }
+}

@@ -1,0 +1,75 @@
+package dev.earshot.verifier.smt.strategy;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.reduction.lemmas.DoubleCountedRelation;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The sequents for which a strategy is tried. */
+public enum StrategyApplicability {
+    /** All. */
+    ANY,
+    /** Those with a count. */
+    COUNTS,
+    /** Those with a count whose condition counts again, or orders by a rank. */
+    NESTED_COUNTS,
+    /** Those that count by positions. */
+    POSITIONS,
+    /** Those that count the rows of a relation between processes. */
+    RELATIONS,
+    /** Those that speak of the first process or of neighbours. */
+    NEIGHBOURS;
+
+    boolean includes(Sequent sequent) {
+        return switch (this) {
+            case ANY -> true;
+            case COUNTS -> hasCount(sequent, any -> true);
+            case NESTED_COUNTS -> hasCount(sequent, StrategyApplicability::isOfCountsOrRanks);
+            case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
+            case RELATIONS ->
+                !DoubleCountedRelation.in(formulas(sequent).toList()).isEmpty();
+            case NEIGHBOURS -> !Splitting.byPositions(sequent).equals(sequent);
+        };
+    }
+
+    private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {
+        return formulas(sequent)
+                .anyMatch(it ->
+                        Rewriting.contains(it, part -> isCount(part) && withCondition.test(((Bind) part).body())));
+    }
+
+    private static Stream<Term> formulas(Sequent sequent) {
+        return Stream.concat(sequent.hypotheses().stream(), Stream.of(sequent.goal()))
+                .map(Labelled::formula);
+    }
+
+    private static boolean isCount(Term term) {
+        return term instanceof Bind bind && bind.is(Binder.COUNT);
+    }
+
+    /** Whether the condition counts again, or orders by the result of a mailbox operation such as the k-th smallest. */
+    private static boolean isOfCountsOrRanks(Term condition) {
+        return Rewriting.contains(
+                condition,
+                part -> isCount(part)
+                        || (part instanceof Apply order
+                                && order.is(Operator.LT)
+                                && order.arguments().stream().anyMatch(StrategyApplicability::isResult)));
+    }
+
+    private static boolean isResult(Term term) {
+        return term instanceof Apply apply
+                && apply.symbol() instanceof Function function
+                && function.role() == Role.OPERATOR;
+    }
+}

@@ -1,0 +1,125 @@
+package dev.earshot.verifier.store;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.smt.Prover.Patience;
+import dev.earshot.verifier.smt.Settings;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The store as one verification sees it: the results that earlier verifications have for its tasks. Any number of
+ * threads may use it.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class TaskResultCache {
+    private static final String FORMAT = "earshot-task/1";
+
+    private final ProofStore store;
+    private final BooleanSupplier isCutShort;
+    private final CacheKeys keys;
+    /** Which of two tasks with one key ends first depends on timing, so neither takes the other's result. */
+    private final Set<String> made = ConcurrentHashMap.newKeySet();
+
+    /**
+     * That an obligation was proved, after small groups showed no counterexample and its premises possible.
+     *
+     * @param alternative the index of the sequent that was proved
+     * @param isLong whether it took a long attempt, so that it counts only while the budget allows one
+     * @param hasGap whether the search of some small group gave up
+     */
+    public record Proof(long effort, int alternative, boolean isLong, boolean hasGap) {
+        /** One that a short attempt found. */
+        public Proof(long effort, int alternative) {
+            this(effort, alternative, false, false);
+        }
+    }
+
+    /**
+     * A view of the store.
+     *
+     * @param isCutShort whether a cancellation or the clock may have ended a task early; nothing is stored from then on
+     */
+    public TaskResultCache(ProofStore store, BooleanSupplier isCutShort) {
+        this.store = store;
+        this.isCutShort = isCutShort;
+        this.keys = new CacheKeys(store.ignored());
+    }
+
+    /** Hashes Earshot's own code, which every key needs, so that another thread need not. */
+    public void prepare() {
+        if (!store.isNone()) {
+            ProverCode.fingerprint();
+        }
+    }
+
+    /**
+     * The entry of a task.
+     *
+     * @param type that of its result, which also tells the kinds of task apart
+     * @param inputs everything that the result depends on, besides Earshot, the solver and the JVM; not asked for if
+     *     nothing is stored
+     */
+    public <R extends Record> Entry<R> of(Class<R> type, Supplier<List<?>> inputs) {
+        Optional<String> key = store.isNone()
+                ? Optional.empty()
+                : ProverCode.fingerprint().flatMap(code -> keys.of(List.of(FORMAT, code, type, inputs.get())));
+        return new Entry<>(type, key);
+    }
+
+    /** The entry of the proof of an obligation. */
+    public Entry<Proof> ofProof(ProofObligation obligation, Settings settings, Patience patience) {
+        return of(
+                Proof.class,
+                () -> List.of(
+                        obligation.kind(), obligation.alternatives(), obligation.consistent(), settings, patience));
+    }
+
+    /** The place of one task's result. */
+    public final class Entry<R extends Record> {
+        private final Class<R> type;
+        private final Optional<String> key;
+
+        private Entry(Class<R> type, Optional<String> key) {
+            this.type = type;
+            this.key = key;
+        }
+
+        Optional<String> key() {
+            return key;
+        }
+
+        /** Whether a result would be stored. */
+        public boolean isStored() {
+            return key.isPresent();
+        }
+
+        /** The result of an earlier verification. */
+        public Optional<R> find() {
+            return key.flatMap(it -> store.read(it).filter(text -> !made.contains(it)))
+                    .flatMap(text -> RecordCodec.read(type, text));
+        }
+
+        /** Stores the result, and returns it. */
+        public R keep(R result) {
+            if (key.isPresent() && !isCutShort.getAsBoolean()) {
+                made.add(key.get());
+                store.write(key.get(), RecordCodec.write(result));
+            }
+            return result;
+        }
+
+        /** The stored result, or else that of the task, which is stored. */
+        public R orElse(Supplier<R> task) {
+            return find().orElseGet(() -> keep(task.get()));
+        }
+    }
+}
