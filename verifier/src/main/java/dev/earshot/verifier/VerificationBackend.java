@@ -15,7 +15,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The work behind a {@link Verifier}. It is a service, so that this package does not depend on the one that implements
- * it with this package's types.
+ * it with this package's types. To see how a verdict is made, read {@code VerificationPipeline} and {@code ProofGate}
+ * in the package {@code pipeline}.
  *
  * @hidden
  */

@@ -16,11 +16,12 @@ public sealed interface CheckResult {
      * The check found no fault, but left something out, perhaps everything. The proofs stand.
      *
      * @param reason why something was left out
+     * @param notes what the report says of that; nothing if the check was {@linkplain #skipped skipped}
      */
     record Partial(String reason, ReportNotes notes) implements CheckResult {}
 
     /**
-     * The check found a fault of Earshot or of a solver. No proof stands.
+     * The check found a fault of Earshot or of a solver. No claim is reported as proved.
      *
      * @param error the evidence, with which the verification ends; empty if the report has a place for the evidence
      */
@@ -45,7 +46,7 @@ public sealed interface CheckResult {
         return of(gaps, ReportNotes.NONE.andSelfChecks(gaps));
     }
 
-    /** The result of a check that has not run, for a reason that the report shows anyway. */
+    /** The result of a check that had nothing to try. The report gets no note on it. */
     static CheckResult skipped(String reason) {
         return new Partial(reason, ReportNotes.NONE);
     }

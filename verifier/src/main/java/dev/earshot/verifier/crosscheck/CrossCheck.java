@@ -6,8 +6,10 @@ import dev.earshot.verifier.proof.ProofContext;
  * One row of {@link RequiredCheck} at work in one verification. For one thread.
  *
  * <p>The {@code start} methods only queue tasks early, for threads that the proofs leave idle. Each may be called
- * several times or not at all, since {@link #await} does all that has not been started. So no order of the stages of a
- * verification can skip a check.
+ * several times or not at all, since {@link #await} does all that has not been started.
+ *
+ * <p>Two rows have no tasks of their own, because their searches also guide the proofs. {@link SearchedRunCrossCheck}
+ * and {@link BoundedCrossCheck} judge what those searches have found.
  */
 interface CrossCheck {
     /** Queues the tasks that need only what was read. */
@@ -29,7 +31,8 @@ interface CrossCheck {
     CheckResult await(ProofsToCheck proofs, CheckCoverage coverage);
 
     /**
-     * Waits for the queued tasks of a check of the reading, in a verification that has failed.
+     * Waits for the queued tasks of a check of the reading, in a verification that has failed. Each such check that
+     * queues tasks overrides this.
      *
      * @throws AssertionError if one of them finds a fault
      */

@@ -3,16 +3,22 @@ package dev.earshot.verifier.crosscheck;
 import java.util.function.Function;
 
 /**
- * The table of cross-checks. No claim is reported as {@code PROVED} without a {@link CheckResult} from every row.
+ * The table of cross-checks. No report calls a claim {@code PROVED} without a {@link CheckResult} from every row.
  *
- * <p>The rows are awaited in this order. To add a check, add a row: {@code RequiredCheckTest} does not compile until it
- * has a fault that the new row catches.
+ * <p>Each row is described by what it tests. It tests that within a budget, so it can find a fault, but does not show
+ * that there is none; where it leaves something out, its result is partial.
+ *
+ * <p>The rows are awaited in this order. To add a check, implement {@link CrossCheck} and add a row. {@code
+ * RequiredCheckTest} then does not compile until it has a fault that the new row catches.
  */
 public enum RequiredCheck {
     /** No run that the searches beside the proofs have found breaks a claim whose obligations are proved. */
     SEARCHED_RUNS(Target.PROOFS, subject -> new SearchedRunCrossCheck()),
 
-    /** No proved obligation has a counterexample in a small group, in an encoding without quantifiers. */
+    /**
+     * No proved obligation has a counterexample in a small group, in an encoding without quantifiers. Obligations with
+     * several alternatives are not searched.
+     */
     BOUNDED_CHECK(Target.PROOFS, subject -> new BoundedCrossCheck()),
 
     /** The proved claims hold when the real code is model checked in the smallest groups. */

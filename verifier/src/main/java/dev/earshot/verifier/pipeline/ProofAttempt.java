@@ -55,7 +55,7 @@ final class ProofAttempt<P extends RoundProcess<?, ?>> {
         return lemmaFile;
     }
 
-    /** Whether no run can break a claim, so that later stages have nothing to add. */
+    /** Whether proofs cover all claims, so that later stages have nothing to add. The cross-checks still follow. */
     boolean isSettled() {
         return isSettled;
     }

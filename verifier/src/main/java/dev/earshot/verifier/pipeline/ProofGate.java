@@ -13,17 +13,33 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>The reader has translated the code and the claims without a refusal. Otherwise there is no provisional verdict.
- *   <li>Its provisional verdict, from {@link VerdictDerivation}, is {@code PROVED}. That takes a proof of its own
- *       obligations and of all that it rests on: the invariants, definedness, and that the assumptions can be met. The
- *       premises of each proof are known to be satisfiable, no run breaks the claim or an invariant, and a run reaches
- *       the start of a termination claim. In a sequence, the report on a part may stand for obligations; that report
- *       has passed this gate too.
- *   <li>No cross-check contradicts the proofs.
- *   <li>Every row of {@link RequiredCheck} has a result. A partial result suffices.
+ *   <li>Its provisional verdict, from {@link VerdictDerivation}, is {@code PROVED}. That takes:
+ *       <ul>
+ *         <li>a proof of its own obligations, from premises that are known to be satisfiable;
+ *         <li>a proof of all that it rests on: the invariants, definedness, and that the assumptions can be met. Only
+ *             an assumption that is shown without invariants rests on nothing;
+ *         <li>no run that breaks the claim or an invariant;
+ *         <li>for a termination claim with a start, a run that reaches that start.
+ *       </ul>
+ *   <li>Every row of {@link RequiredCheck} has a result, and none contradicts the proofs. A partial result suffices.
+ *   <li>No engine has refused to run the protocol for a check. That ends the verification before the gate.
  *   <li>The verification was not cancelled.
  * </ol>
  *
+ * <p>A proof or the result of a check may come from the store, if an earlier verification had the same inputs; so the
+ * store is trusted. In a sequence, the report on a part may stand for obligations. That report has passed this gate
+ * too, and a second solver is asked about its proofs with those of the sequence.
+ *
  * <p>{@link ReportAssembler} takes the verdicts on claims only as {@link FinalVerdicts}, which only {@link #admit} makes.
+ * The gate is for these verdicts alone:
+ *
+ * <ul>
+ *   <li>The verdict on an obligation says what the solver found. It is told as progress before the checks end, and it
+ *       stays in a report whose proofs are withheld.
+ *   <li>{@code earshot verify} may print the summary of an earlier report again, if no input has changed.
+ *   <li>{@code earshot explain} makes no report, and has fewer checks: see {@link dev.earshot.verifier.Reasons} and
+ *       {@link dev.earshot.verifier.variation.Lateness}.
+ * </ul>
  */
 final class ProofGate {
     /** The verdicts of a report. */
@@ -40,7 +56,7 @@ final class ProofGate {
             return claims;
         }
 
-        /** Whether the gate was shut, so that every claim with a proof is reported as unknown. */
+        /** Whether the gate was shut, so that each claim that would be {@code PROVED} is reported as unknown. */
         boolean areProofsWithheld() {
             return areProofsWithheld;
         }

@@ -17,9 +17,10 @@ import java.util.function.Consumer;
 
 /**
  * The order in which a verification looks for proofs and for runs against the claims. {@link #run} has that order.
+ * Within the first attempt, {@link Speculation} decides whether the proofs or the exploration go first.
  *
  * <p>Each stage tests for itself whether it applies, and none gives a verdict. So a change of the order can cost time or
- * lose a proof, but it cannot let a claim past a check.
+ * lose a proof, but it cannot let a claim past a check. No attempt exists without its {@link FirstExploration}.
  *
  * @param <P> the processes
  */
@@ -109,7 +110,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (mayInfer() && refuted.keySet().stream().anyMatch(ProofObligation::restsOnInvariants)) {
             runs.expectInference();
         }
-        runs.beforeProofs(context.obligations, refuted, prover::remainder);
+        runs.afterBoundedCheck(context.obligations, refuted, prover::remainder);
         return prover.decide(runs.broken().keySet());
     }
 

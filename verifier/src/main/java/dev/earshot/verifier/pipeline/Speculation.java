@@ -13,6 +13,10 @@ import java.util.Optional;
  * If one does, they are cancelled and their results are dropped, finished or not. So nothing depends on which task ends
  * first.
  *
+ * <p>For example, the proofs of a correct algorithm succeed, and the exploration then serves as a cross-check. With a
+ * wrong threshold, a small group refutes an obligation, the attempt ends, and the exploration shows a run. Where a wrong
+ * claim only makes the solver slow, the exploration gets a thread after a head start, and cancels the solver.
+ *
  * @param <P> the processes
  */
 final class Speculation<P extends RoundProcess<?, ?>> {

@@ -63,7 +63,7 @@ public final class ObligationProver {
     private final String className;
     private final BiConsumer<ProofObligation, ObligationReport> told;
     private final Remainder remainder;
-    private final BoundedCheck screening;
+    private final BoundedCheck boundedCheck;
     private final Memo<Map.Entry<ProofObligation, Patience>, TaskResultCache.Entry<TaskResultCache.Proof>> entries;
 
     /** The obligations whose decision lacks the search of small groups, so that it is neither final nor stored. */
@@ -104,14 +104,14 @@ public final class ObligationProver {
         this.className = className;
         this.told = told;
         this.remainder = new Remainder(session, scheduler.workers());
-        this.screening = new BoundedCheck(
+        this.boundedCheck = new BoundedCheck(
                 prover, scheduler, obligations, session.groups().least());
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }
 
     /** By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. */
     public Map<ProofObligation, Integer> refuted() {
-        return screening.refuted(any -> true);
+        return boundedCheck.refuted(any -> true);
     }
 
     /** The claims that are proved without those that fail. */
@@ -129,14 +129,14 @@ public final class ObligationProver {
         Set<ProofObligation> fresh = obligations.stream()
                 .filter(each -> stored(each, Patience.WHOLE).isEmpty())
                 .collect(Collectors.toSet());
-        if (!screening.passes(fresh::contains)) {
+        if (!boundedCheck.passes(fresh::contains)) {
             return Optional.empty();
         }
         Map<ProofObligation, Decision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
         if (decided.values().stream().allMatch(Decision::isProved)) {
             ifProved.accept(new Decisions(decided));
         }
-        if (!screening.refuted(fresh::contains).isEmpty()) {
+        if (!boundedCheck.refuted(fresh::contains).isEmpty()) {
             return Optional.empty();
         }
         provisional.forEach((obligation, patience) -> {
@@ -233,7 +233,7 @@ public final class ObligationProver {
 
     private Decision decide(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, Optional<String> needless) {
-        long start = System.nanoTime() - screening.nanos(obligation);
+        long start = System.nanoTime() - boundedCheck.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
             return new Decision(report, Optional.empty(), Optional.empty(), false, InSmallGroups.NOT_APPLICABLE);
@@ -253,7 +253,7 @@ public final class ObligationProver {
                     false,
                     proof.get().hasGap() ? InSmallGroups.HOLDS_WHERE_SEARCHED : InSmallGroups.HOLDS);
         }
-        Optional<Outcome.Proved> unchecked = screening.unchecked(obligation);
+        Optional<Outcome.Proved> unchecked = boundedCheck.unchecked(obligation);
         if (unchecked.isPresent()) {
             provisional.put(obligation, patience);
             Outcome outcome = unchecked.get();
@@ -292,7 +292,7 @@ public final class ObligationProver {
 
     /** Tries no proof, and shows a small counterexample if there is one. */
     private Decision passOver(ProofObligation obligation, String why, boolean isNeedless, long start) {
-        Optional<SmallGroups> small = screening.small(obligation);
+        Optional<SmallGroups> small = boundedCheck.small(obligation);
         Optional<Outcome.Refuted> refuted = small.flatMap(SmallGroups::refuted);
         Verdict verdict = refuted.map(found -> executed(obligation, found.structure()))
                 .orElseGet(() -> new Verdict.Unknown(
@@ -307,14 +307,14 @@ public final class ObligationProver {
 
     private Decision prove(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, boolean isPure, long start) {
-        Optional<SmallGroups> small = screening.small(obligation);
+        Optional<SmallGroups> small = boundedCheck.small(obligation);
         Optional<TaskResultCache.Entry<Unproved>> attempts = small.filter(
                         it -> isPure && it.refuted().isEmpty())
                 .map(any -> results.of(
                         Unproved.class,
                         () -> List.of(
                                 obligation.alternatives(),
-                                screening.searchedWith(obligation),
+                                boundedCheck.searchedWith(obligation),
                                 options.proving(),
                                 patience)));
         Optional<Unproved> before = attempts.flatMap(TaskResultCache.Entry::find)
@@ -330,7 +330,7 @@ public final class ObligationProver {
                 outcome = session.prove(sequent);
             } else {
                 outcome = isPure
-                        ? screening.prove(obligation, patience, () -> budget.grants(obligation))
+                        ? boundedCheck.prove(obligation, patience, () -> budget.grants(obligation))
                         : session.prove(small.get(), patience);
             }
             effort += outcome.effort();

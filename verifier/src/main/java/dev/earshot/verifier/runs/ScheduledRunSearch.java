@@ -29,7 +29,7 @@ record ScheduledRunSearch(
         UNCONFIRMED,
         /** A proof resists, and small groups have no counterexample to it. */
         RESISTING,
-        /** Small groups have counterexamples to obligations, and no proof was tried. */
+        /** Small groups have counterexamples to obligations, or a run has cancelled the first proofs. */
         SCREENED,
         /** Obligations are open after their proofs. */
         UNPROVED,

@@ -22,8 +22,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The cheap tasks that settle most obligations: a glance at the proof of each, and a search of small groups for all with
- * the same premises. Each runs once, and neither depends on the other. Obligations with several alternatives have none.
+ * The cheap tasks that settle most obligations: a short attempt at the proof of each, and the bounded check, which
+ * searches small groups for a counterexample to all with the same premises.
+ * Each runs once, and neither depends on the other. Obligations with several alternatives have none.
  *
  * @hidden
  */
