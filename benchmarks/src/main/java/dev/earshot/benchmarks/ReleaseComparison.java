@@ -29,7 +29,7 @@ public final class ReleaseComparison {
             "random LastVoting 5 1",
             "random OneThirdRule 5 100");
 
-    /** Rows of {@link ApplicationBenchmark}, for releases from 0.5.0 on. */
+    /** Rows of {@link EmbeddedModeBenchmark}, for releases from 0.5.0 on. */
     private static final List<String> AKKA_ROWS = List.of(
             "akka-group LastVoting 3 1024",
             "akka-members LastVoting 3 1024",

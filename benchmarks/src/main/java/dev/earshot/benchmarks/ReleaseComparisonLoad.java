@@ -35,7 +35,7 @@ public final class ReleaseComparisonLoad {
     /** A function from a number of instances to the CPU nanoseconds of the thread that decides them. */
     public static LongUnaryOperator of(String engine, String algorithm, int n, int inFlight) throws IOException {
         if (engine.startsWith("akka-")) {
-            return onAllThreads(ApplicationBenchmark.engine(engine.substring("akka-".length()), inFlight));
+            return onAllThreads(EmbeddedModeBenchmark.engine(engine.substring("akka-".length()), inFlight));
         }
         Protocol<?> protocol = algorithm.equals("LastVoting")
                 ? Protocol.of(LastVoting<Integer>::new)

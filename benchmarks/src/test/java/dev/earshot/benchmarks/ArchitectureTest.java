@@ -21,7 +21,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("dev.earshot.benchmarks.floor..")
             .and()
-            .haveNameNotMatching(".*\\.(ApplicationBenchmark|TcpMembersEngine)")
+            .haveNameNotMatching(".*\\.(EmbeddedModeBenchmark|TcpMembersEngine)")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "com.typesafe..", "scala..");

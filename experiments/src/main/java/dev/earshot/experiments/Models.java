@@ -111,7 +111,7 @@ public final class Models {
 
     private Delay delay(String text) {
         if (UserClass.isNamedBy(text)) {
-            return UserModels.delay(own(text, Delay.class));
+            return UserClassAdapters.delay(own(text, Delay.class));
         }
         NamedValues call = NamedValues.of(text);
         if (call.is("constant", 1)) {
@@ -134,12 +134,12 @@ public final class Models {
 
     /** Makes the user's loss that the text names. */
     Function<Context, MessageLoss> loss(String text) {
-        return losses.computeIfAbsent(text, named -> UserModels.loss(own(named, MessageLoss.class)));
+        return losses.computeIfAbsent(text, named -> UserClassAdapters.loss(own(named, MessageLoss.class)));
     }
 
     TimeoutPolicy timeout(String text) {
         return UserClass.isNamedBy(text)
-                ? new UserModels.Policy(own(text, TimeoutPolicy.class))
+                ? new UserClassAdapters.Policy(own(text, TimeoutPolicy.class))
                 : Policies.timeout(text);
     }
 

@@ -6,8 +6,8 @@ import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.data.MembershipChange;
 import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.net.ClientQuery;
+import dev.earshot.log.net.ConnectionSettings;
 import dev.earshot.log.net.HostPort;
-import dev.earshot.log.net.LocalEndpoint;
 import dev.earshot.log.net.LogClientSession;
 import dev.earshot.log.net.NoticeThrottle;
 import dev.earshot.log.ports.ReplicaStatus;
@@ -54,13 +54,13 @@ public final class LogClient implements AutoCloseable {
     final Object backups = new Object();
 
     private final boolean goesAnywhere;
-    private final LocalEndpoint self;
+    private final ConnectionSettings self;
     private final HostEventLoop loop;
     private final RequestByteBudget budget;
     private final LogClientSession caller;
     private volatile boolean isClosed;
 
-    private LogClient(LocalEndpoint self, List<HostPort> addresses, Builder settings) {
+    private LogClient(ConnectionSettings self, List<HostPort> addresses, Builder settings) {
         this.self = self;
         log = NameValidator.log(self.address());
         goesAnywhere = settings.insecure || self.tls().isPresent();
@@ -389,8 +389,8 @@ public final class LogClient implements AutoCloseable {
          */
         public LogClient connect(GroupConfig group, String log) {
             NoticeThrottle once = new NoticeThrottle(notices);
-            LocalEndpoint self =
-                    new LocalEndpoint(group.name(), Tls.CLIENT, log, group.tls(Tls.CLIENT, insecure, once), 0, once);
+            ConnectionSettings self = new ConnectionSettings(
+                    group.name(), Tls.CLIENT, log, group.tls(Tls.CLIENT, insecure, once), 0, once);
             List<HostPort> addresses = group.members().stream()
                     .map(member -> new HostPort(member.host(), member.port()))
                     .toList();
@@ -411,7 +411,7 @@ public final class LogClient implements AutoCloseable {
             parsed.forEach(each -> check(each, insecure || keys != null));
             NoticeThrottle once = new NoticeThrottle(notices);
             Optional<Tls> tls = Optional.ofNullable(keys).map(files -> new Tls(files, group, Tls.CLIENT, once));
-            return new LogClient(new LocalEndpoint(group, Tls.CLIENT, log, tls, 0, once), parsed, this);
+            return new LogClient(new ConnectionSettings(group, Tls.CLIENT, log, tls, 0, once), parsed, this);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.earshot.log;
 
 import dev.earshot.log.data.LogLimits;
+import dev.earshot.log.net.ConnectionSettings;
 import dev.earshot.log.net.HostPort;
-import dev.earshot.log.net.LocalEndpoint;
 import dev.earshot.log.net.NoticeThrottle;
 import dev.earshot.log.ports.HostSettings;
 import dev.earshot.log.shell.FrameTransport;
@@ -309,7 +309,8 @@ public final class LogHost implements AutoCloseable {
             HostSetup setup = setup(founders.size());
             String address = Objects.requireNonNull(founders.get(name));
             NoticeThrottle lines = new NoticeThrottle(line -> setup.notice(name, line));
-            LocalEndpoint self = new LocalEndpoint(group, name, address, tls.apply(lines), timeout.toNanos(), lines);
+            ConnectionSettings self =
+                    new ConnectionSettings(group, name, address, tls.apply(lines), timeout.toNanos(), lines);
             FrameTransport transport = new TcpTransport(self, own, founders, setup.protocol(), isInsecure);
             Meters meters;
             try {

@@ -5,7 +5,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public interface VerificationBackend {
             ProofStore store,
             Optional<SecondSolver> second,
             InferenceMode inference,
-            Optional<LemmaFolder> lemmas) {}
+            Optional<LemmaDirectory> lemmas) {}
 
     /**
      * What becomes of invariants that the specification lacks.

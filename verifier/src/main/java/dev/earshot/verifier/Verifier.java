@@ -5,7 +5,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,7 +112,7 @@ public final class Verifier {
                 setup.store(),
                 setup.second(),
                 VerificationBackend.InferenceMode.PROVE,
-                Optional.of(new LemmaFolder(folder, saves))));
+                Optional.of(new LemmaDirectory(folder, saves))));
     }
 
     /**

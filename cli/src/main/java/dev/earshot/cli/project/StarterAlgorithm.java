@@ -33,8 +33,8 @@ record StarterAlgorithm(AlgorithmClassName names, Map<String, String> sources, O
      * @throws InputException if the name clashes with one that the code uses
      */
     static StarterAlgorithm ofTutorial(AlgorithmClassName names) {
-        Map<String, JavaSource> originals =
-                Map.of(TUTORIAL, new JavaSource(ProjectTemplates.text("/tutorial/" + TUTORIAL + ".java")));
+        Map<String, JavaSourceRenamer> originals =
+                Map.of(TUTORIAL, new JavaSourceRenamer(ProjectTemplates.text("/tutorial/" + TUTORIAL + ".java")));
         Map<String, String> renamed = Map.of(TUTORIAL, names.className());
         return of(names, DecidingProcess.class, originals, renamed, "", Optional.empty());
     }
@@ -46,11 +46,11 @@ record StarterAlgorithm(AlgorithmClassName names, Map<String, String> sources, O
      * @throws InputException if the name clashes with one that the code uses
      */
     static StarterAlgorithm of(Entry entry, AlgorithmClassName names, BundledArtifacts artifacts) {
-        Map<String, JavaSource> originals = new LinkedHashMap<>();
+        Map<String, JavaSourceRenamer> originals = new LinkedHashMap<>();
         Map<String, String> renamed = new LinkedHashMap<>();
         Class<?> type = entry.type();
         for (String name = names.className(); isOfCatalogue(type); name += "Base") {
-            originals.put(type.getSimpleName(), new JavaSource(artifacts.source(type)));
+            originals.put(type.getSimpleName(), new JavaSourceRenamer(artifacts.source(type)));
             renamed.put(type.getSimpleName(), name);
             type = type.getSuperclass();
         }
@@ -62,12 +62,12 @@ record StarterAlgorithm(AlgorithmClassName names, Map<String, String> sources, O
     private static StarterAlgorithm of(
             AlgorithmClassName names,
             Class<?> base,
-            Map<String, JavaSource> originals,
+            Map<String, JavaSourceRenamer> originals,
             Map<String, String> renamed,
             String notice,
             Optional<Entry> original) {
         // a name of the test's own, so that all other words of the test are those that it uses
-        JavaSource test = new JavaSource(test(names.packageName(), "$", original));
+        JavaSourceRenamer test = new JavaSourceRenamer(test(names.packageName(), "$", original));
         for (String name : renamed.values()) {
             boolean used = Stream.concat(originals.values().stream(), Stream.of(test))
                     .anyMatch(source -> source.words().contains(name));

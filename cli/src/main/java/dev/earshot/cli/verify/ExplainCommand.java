@@ -86,13 +86,13 @@ public final class ExplainCommand extends Question {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
-        Optional<Answer> nothing = VariationVerdicts.nothingClaimed(protocol);
+        Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();
         }
         try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1)) {
             Verifier verifier = new Verifier(Options.usual(), progress::at, reader);
-            return new VariationVerdicts(protocol, claims, verifier)
+            return new ExplainSweepVerdicts(protocol, claims, verifier)
                     .explained(asked(protocol, reader, verifier, progress));
         }
     }

@@ -67,7 +67,7 @@ public final class InferCommand extends Question {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
-        Optional<Answer> nothing = VariationVerdicts.nothingClaimed(protocol);
+        Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();
         }

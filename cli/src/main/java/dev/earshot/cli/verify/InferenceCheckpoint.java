@@ -3,7 +3,7 @@ package dev.earshot.cli.verify;
 import dev.earshot.cli.console.Console;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.launch.ShellWords;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class InferenceCheckpoint {
     private final Protocol<?> protocol;
-    private final LemmaFolder folder;
+    private final LemmaDirectory folder;
     private final Set<String> closed = new LinkedHashSet<>();
     private List<String> statements = List.of();
     private boolean isKept;
 
     InferenceCheckpoint(Console console, Protocol<?> protocol) {
         this.protocol = protocol;
-        this.folder = new LemmaFolder(console.caches().resolve("lemmas"), true);
+        this.folder = new LemmaDirectory(console.caches().resolve("lemmas"), true);
     }
 
     /** Keeps the lemmas, and returns the claims that were not closed before. */

@@ -1,7 +1,7 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,15 +14,15 @@ public final class LemmaOptions {
             names = "--lemmas",
             paramLabel = "DIR",
             description = "The folder of the lemma files, which are tried before inference (default: earshot-lemmas).")
-    Path folder = Path.of(LemmaFolder.USUAL);
+    Path folder = Path.of(LemmaDirectory.USUAL);
 
     @Option(
             names = "--save-lemmas",
             description = "Write the inferred lemmas to that folder, so that an edit does not repeat inference.")
     boolean saves;
 
-    LemmaFolder folder(Console console) {
-        return new LemmaFolder(console.resolve(folder), saves);
+    LemmaDirectory folder(Console console) {
+        return new LemmaDirectory(console.resolve(folder), saves);
     }
 
     /** The options as arguments. */

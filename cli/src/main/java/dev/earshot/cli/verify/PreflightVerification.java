@@ -7,7 +7,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.report.Reports;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -26,7 +26,7 @@ public final class PreflightVerification {
                             told,
                             SourceFolders.reader(console.directory()),
                             VerifyCommand.store(console))
-                    .withLemmas(console.resolve(Path.of(LemmaFolder.USUAL)), false);
+                    .withLemmas(console.resolve(Path.of(LemmaDirectory.USUAL)), false);
             Report report = told.during(
                     verifier::cancel,
                     () -> verifier.verify(protocol.parameters().isEmpty() ? protocol : protocol.fixed()));

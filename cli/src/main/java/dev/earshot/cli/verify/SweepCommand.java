@@ -82,7 +82,7 @@ public final class SweepCommand extends Question {
         grid.forEach(values -> Protocols.make(type, values));
         Protocol<?> protocol = Protocols.make(type, grid.get(0));
         Protocols.noteOverridden(protocol, console);
-        Optional<Answer> nothing = VariationVerdicts.nothingClaimed(protocol);
+        Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();
         }
@@ -93,7 +93,7 @@ public final class SweepCommand extends Question {
                     (done, total, task) -> progress.still(),
                     SourceFolders.reader(console.directory()));
             Map<Set<String>, Sweep<?>> sweeps = new HashMap<>();
-            VariationVerdicts.Points asking = (some, values) -> {
+            ExplainSweepVerdicts.Points asking = (some, values) -> {
                 Sweep<?> sweep = sweeps.computeIfAbsent(some, key -> new Sweep<>(protocol, key, verifier));
                 return Interruption.possible(
                         sweep::cancel, () -> n == null ? sweep.forEveryGroup(values) : sweep.among(n, values));
@@ -104,7 +104,7 @@ public final class SweepCommand extends Question {
                 progress.done(points.size());
                 progress.still();
             }
-            return new VariationVerdicts(protocol, claims, verifier)
+            return new ExplainSweepVerdicts(protocol, claims, verifier)
                     .swept(new SweepAnswer(protocol, n, asked, points), asking);
         }
     }

@@ -6,7 +6,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
-import dev.earshot.runtime.wire.JournalStamp;
+import dev.earshot.runtime.wire.SenderJournalPosition;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.lockstep.Protocol;
 import java.net.URLClassLoader;
@@ -75,12 +75,14 @@ class FrozenStatesTest {
 
     private static byte[] bytes(Wire wire, Frame frame) {
         ByteWriter out = new ByteWriter();
-        if (frame.parts().get(0) instanceof JournalStamp stamp) {
+        if (frame.parts().get(0) instanceof SenderJournalPosition stamp) {
             Wire.writeHeader(frame.from(), frame.token(), stamp, out);
         } else {
             Wire.writeHeader(frame.from(), frame.token(), out);
         }
-        frame.parts().stream().filter(part -> !(part instanceof JournalStamp)).forEach(part -> wire.write(part, out));
+        frame.parts().stream()
+                .filter(part -> !(part instanceof SenderJournalPosition))
+                .forEach(part -> wire.write(part, out));
         return out.take();
     }
 

@@ -7,7 +7,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.ResultLineReader;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.run.Run;
-import dev.earshot.experiments.run.RunCsvColumns;
+import dev.earshot.experiments.run.RunCsvHeader;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Difference;
@@ -295,7 +295,7 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     private static Map<List<String>, ComparedRuns> samples(Path folder, Set<Key> ignored) {
         Path file = folder.resolve(Rows.FILE);
         Map<List<String>, ComparedRuns.Builder> found = new LinkedHashMap<>();
-        AtomicReference<RunCsvColumns> columns = new AtomicReference<>();
+        AtomicReference<RunCsvHeader> columns = new AtomicReference<>();
         try {
             ResultLineReader.read(file, (row, line) -> {
                 if (line == 1) {
@@ -344,9 +344,9 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         runs.onlyPooled |= repeated || !texts.get(Key.WARM_UP.ordinal()).equals(Key.WARM_UP.byDefault());
     }
 
-    private static RunCsvColumns columns(Path file, String header) {
+    private static RunCsvHeader columns(Path file, String header) {
         try {
-            return new RunCsvColumns(header);
+            return new RunCsvHeader(header);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + " " + e.getMessage() + "; run the experiment again", e);
         }

@@ -159,7 +159,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
-        List<RunCsvColumns> layouts = headers().stream().map(RunCsvColumns::new).toList();
+        List<RunCsvHeader> layouts = headers().stream().map(RunCsvHeader::new).toList();
         ResultLineReader.read(file, (line, number) -> {
             int end = checked ? line.lastIndexOf(' ') : line.length();
             if (end > 0 && (!checked || line.substring(end + 1).equals(checksum(line.substring(0, end))))) {

@@ -4,7 +4,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
-import dev.earshot.runtime.wire.JournalStamp;
+import dev.earshot.runtime.wire.SenderJournalPosition;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.StringJoiner;
@@ -88,7 +88,7 @@ final class BatchEntryReader {
                 text.add("hello of " + tag(hello.incarnation()) + ", accepts " + tag(hello.accepted()) + " above "
                         + hello.floor() + ", shows token " + tag(frame.token().low()) + ", offers "
                         + tag(hello.offered().low()));
-            } else if (part instanceof JournalStamp stamp) {
+            } else if (part instanceof SenderJournalPosition stamp) {
                 text.add("journal at " + stamp.position() + " in start " + tag(stamp.id()));
             } else if (part instanceof HelloTrailer trailer) {
                 text.add("journal at " + trailer.journal() + ", remembers " + trailer.remembered() + ", confirms "

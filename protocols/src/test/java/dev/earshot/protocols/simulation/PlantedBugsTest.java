@@ -45,8 +45,9 @@ class PlantedBugsTest {
 
     @Test
     void a_plant_that_does_not_apply_is_an_error() {
-        assertThatThrownBy(() -> new PlantedBugLoader("wire/JournalPoint", "covers", BytecodeEdit.skipsCall("absent")))
+        assertThatThrownBy(
+                        () -> new PlantedBugLoader("wire/JournalSyncMark", "covers", BytecodeEdit.skipsCall("absent")))
                 .hasMessage(
-                        "a plant does not apply to dev/earshot/runtime/wire/JournalPoint.covers; adapt it to the code");
+                        "a plant does not apply to dev/earshot/runtime/wire/JournalSyncMark.covers; adapt it to the code");
     }
 }

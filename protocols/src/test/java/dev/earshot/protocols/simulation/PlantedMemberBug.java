@@ -36,7 +36,8 @@ enum PlantedMemberBug {
             "node/Groups", "bar", callGives("first", 1L), Check.PROGRESS, Fault.HUGE_NUMBER, Fault.LOST_JOURNAL),
 
     // a journal that went back
-    ANY_JOURNAL_IS_CONFIRMED("wire/JournalPoint", "covers", returns(true), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),
+    ANY_JOURNAL_IS_CONFIRMED(
+            "wire/JournalSyncMark", "covers", returns(true), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),
     POSITIONS_ARE_NOT_REMEMBERED(
             "wire/PeerAdmission", "listensTo", skipsStore("mark"), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),
     POSITIONS_ARE_NOT_STORED(

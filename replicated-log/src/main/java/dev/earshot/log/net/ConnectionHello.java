@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 
 /**
- * The first envelope in each direction; see {@link LocalEndpoint} for its components.
+ * The first envelope in each direction; see {@link ConnectionSettings} for its components.
  *
  * @param identity the bytes of a member's {@link Identity}; empty for a client
  * @param version the highest that the sender and this release speak
@@ -21,7 +21,7 @@ record ConnectionHello(String group, String name, String address, long timeout, 
     private static final int MAGIC = 0x45534c47;
     private static final int OLDEST = 1;
 
-    static ConnectionHello of(LocalEndpoint self, byte[] identity) {
+    static ConnectionHello of(ConnectionSettings self, byte[] identity) {
         return new ConnectionHello(self.group(), self.name(), self.address(), self.timeout(), identity, LogFrame.WIRE);
     }
 

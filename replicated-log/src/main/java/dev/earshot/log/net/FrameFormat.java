@@ -11,7 +11,7 @@ import dev.earshot.log.message.LogMessage;
 import dev.earshot.log.message.LogPacket;
 import dev.earshot.log.message.RollbackStamp;
 import dev.earshot.runtime.codec.MalformedException;
-import dev.earshot.runtime.codec.ReferenceCodecs;
+import dev.earshot.runtime.codec.OutOfBandValueCodecs;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -36,10 +36,10 @@ final class FrameFormat {
     private static final int LAST_ROUND = 1 << 30;
     private static final int POSITION_BYTES = 4 * Long.BYTES + Integer.BYTES;
 
-    private final ReferenceCodecs<LogBatch> codecs;
+    private final OutOfBandValueCodecs<LogBatch> codecs;
     private final List<LogBatch> values = new ArrayList<>();
 
-    FrameFormat(ReferenceCodecs<LogBatch> codecs) {
+    FrameFormat(OutOfBandValueCodecs<LogBatch> codecs) {
         this.codecs = codecs;
     }
 

@@ -75,7 +75,7 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private final SocketChannel channel;
-    private final LocalEndpoint self;
+    private final ConnectionSettings self;
     private final ConnectionHello own;
     private final Greeter greeter;
     private final boolean dials;
@@ -92,7 +92,7 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
 
     private FramedTcpConnection(
             SocketChannel channel,
-            LocalEndpoint self,
+            ConnectionSettings self,
             ConnectionHello own,
             Greeter greeter,
             boolean dials,
@@ -111,7 +111,7 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Serves a channel that was accepted. */
-    static void accept(SocketChannel channel, LocalEndpoint self, ConnectionHello own, Greeter greeter) {
+    static void accept(SocketChannel channel, ConnectionSettings self, ConnectionHello own, Greeter greeter) {
         HostPort from = new HostPort(channel.remoteAddress().getHostString(), 0);
         new FramedTcpConnection(channel, self, own, greeter, false, "from " + from.host())
                 .attach(from, ANYBODY, () -> {});
@@ -119,7 +119,7 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
 
     /** Begins to connect to the holder of a certificate. A name is looked up on a thread of its own. */
     static FramedTcpConnection dial(
-            EventLoop loop, HostPort to, String holder, LocalEndpoint self, ConnectionHello own, Greeter greeter) {
+            EventLoop loop, HostPort to, String holder, ConnectionSettings self, ConnectionHello own, Greeter greeter) {
         String other = "to " + (holder.equals(ANYBODY) ? "" : holder + " at ") + to;
         FramedTcpConnection connection =
                 new FramedTcpConnection(new NioSocketChannel(), self, own, greeter, true, other);

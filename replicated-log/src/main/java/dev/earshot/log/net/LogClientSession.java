@@ -30,7 +30,7 @@ public final class LogClientSession {
     private static final int SLOW_LINK = 1 << 17;
 
     private final EventLoop loop;
-    private final LocalEndpoint self;
+    private final ConnectionSettings self;
     private final List<HostPort> seeds;
     private final long patience;
     private final boolean goesAnywhere;
@@ -62,7 +62,7 @@ public final class LogClientSession {
      * @param goesAnywhere whether it may follow members to addresses that are not loopback
      */
     public LogClientSession(
-            EventLoop loop, LocalEndpoint self, List<HostPort> seeds, long patience, boolean goesAnywhere) {
+            EventLoop loop, ConnectionSettings self, List<HostPort> seeds, long patience, boolean goesAnywhere) {
         this.goesAnywhere = goesAnywhere;
         this.loop = loop;
         this.self = self;

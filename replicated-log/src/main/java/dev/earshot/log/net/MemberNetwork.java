@@ -67,7 +67,7 @@ public final class MemberNetwork {
 
     private final EventLoop loop;
     private final NioServerSocketChannel server;
-    private final LocalEndpoint self;
+    private final ConnectionSettings self;
     private final Identity identity;
     private final ConnectionHello hello;
     private final FrameFormat format;
@@ -81,7 +81,11 @@ public final class MemberNetwork {
 
     /** A network that owns the socket, and accepts nothing before {@link #start}. */
     public MemberNetwork(
-            EventLoop loop, ServerSocketChannel socket, LocalEndpoint self, SlotProtocol protocol, Listener listener) {
+            EventLoop loop,
+            ServerSocketChannel socket,
+            ConnectionSettings self,
+            SlotProtocol protocol,
+            Listener listener) {
         this.loop = loop;
         this.self = self;
         this.listener = listener;

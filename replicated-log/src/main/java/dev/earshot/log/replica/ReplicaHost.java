@@ -16,7 +16,7 @@ import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.LogStore;
 import dev.earshot.log.store.WalEntry;
 import dev.earshot.log.transit.InFlightMessages;
-import dev.earshot.runtime.codec.ReferenceCodecs;
+import dev.earshot.runtime.codec.OutOfBandValueCodecs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,7 +53,7 @@ public final class ReplicaHost {
     final MemberClocks clocks;
     final SyncTimes syncs;
     final @Nullable SlotObserver observer;
-    final ReferenceCodecs<LogBatch> codecs;
+    final OutOfBandValueCodecs<LogBatch> codecs;
     final LogBatch takeover;
     final boolean allowsLeases;
     final long disk;

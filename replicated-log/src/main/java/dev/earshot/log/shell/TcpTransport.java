@@ -2,8 +2,8 @@ package dev.earshot.log.shell;
 
 import dev.earshot.log.message.LogFrame;
 import dev.earshot.log.net.BindAddressCheck;
+import dev.earshot.log.net.ConnectionSettings;
 import dev.earshot.log.net.HostPort;
-import dev.earshot.log.net.LocalEndpoint;
 import dev.earshot.log.net.MemberNetwork;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.core.RefusedException;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Carries frames over the {@link MemberNetwork}. Without TLS it stays on loopback, unless it may be insecure. */
 public final class TcpTransport implements FrameTransport {
-    private final LocalEndpoint self;
+    private final ConnectionSettings self;
     private final SlotProtocol protocol;
     private final boolean goesAnywhere;
     private final BindAddressCheck reachability;
@@ -28,7 +28,11 @@ public final class TcpTransport implements FrameTransport {
      * @throws RefusedException if it cannot, no peer could reach it there, or an address needs TLS
      */
     public TcpTransport(
-            LocalEndpoint self, Endpoint own, Map<String, String> members, SlotProtocol protocol, boolean insecure) {
+            ConnectionSettings self,
+            Endpoint own,
+            Map<String, String> members,
+            SlotProtocol protocol,
+            boolean insecure) {
         this.self = self;
         this.protocol = protocol;
         this.goesAnywhere = insecure || self.tls().isPresent();

@@ -3,7 +3,7 @@ package dev.earshot.log.slot;
 import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.protocol.SlotPaxos;
-import dev.earshot.runtime.codec.ReferenceCodecs;
+import dev.earshot.runtime.codec.OutOfBandValueCodecs;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
@@ -32,8 +32,8 @@ public final class SlotProtocol {
 
     private final int proposal;
     private final FastPaths paths;
-    private @Nullable ReferenceCodecs<LogBatch> comparing;
-    private @Nullable ReferenceCodecs<LogBatch> shared;
+    private @Nullable OutOfBandValueCodecs<LogBatch> comparing;
+    private @Nullable OutOfBandValueCodecs<LogBatch> shared;
 
     private SlotProtocol(Protocol<?> protocol, int proposal, FastPaths paths) {
         this.protocol = protocol;
@@ -166,8 +166,8 @@ public final class SlotProtocol {
     }
 
     /** Codecs for its messages and states, for one thread. */
-    public ReferenceCodecs<LogBatch> codecs() {
-        return shared == null ? new ReferenceCodecs<>(protocol, LogBatch.class) : shared;
+    public OutOfBandValueCodecs<LogBatch> codecs() {
+        return shared == null ? new OutOfBandValueCodecs<>(protocol, LogBatch.class) : shared;
     }
 
     /** The constraint that rules out a group of n voters, if one does. */
@@ -216,7 +216,7 @@ public final class SlotProtocol {
 
     /** Compares them as they would be stored, since a user's {@code equals} may ignore a part. */
     synchronized boolean haveEqualStates(ProcessHost<?> one, ProcessHost<?> other) {
-        ReferenceCodecs<LogBatch> codecs = comparing == null ? codecs() : comparing;
+        OutOfBandValueCodecs<LogBatch> codecs = comparing == null ? codecs() : comparing;
         comparing = codecs;
         List<LogBatch> values = new ArrayList<>();
         return Arrays.equals(codecs.writeState(state(one), values), codecs.writeState(state(other), values));

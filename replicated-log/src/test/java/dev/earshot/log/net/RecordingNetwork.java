@@ -49,7 +49,7 @@ final class RecordingNetwork implements MemberNetwork.Listener {
         network = new MemberNetwork(
                 loop,
                 socket,
-                new LocalEndpoint(group, name, address, tls.apply(once), timeout.toNanos(), once),
+                new ConnectionSettings(group, name, address, tls.apply(once), timeout.toNanos(), once),
                 protocol,
                 this);
         run(MemberNetwork::start);

@@ -4,7 +4,7 @@ import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
-import dev.earshot.runtime.codec.ReferenceCodecs;
+import dev.earshot.runtime.codec.OutOfBandValueCodecs;
 import dev.earshot.specs.PidSet;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventFile implements SlotObserver, Closeable {
     private final OutputStream out;
-    private final ReferenceCodecs<LogBatch> codecs;
+    private final OutOfBandValueCodecs<LogBatch> codecs;
 
     /** Writes to a new file. */
     public EventFile(Path file, SlotProtocol protocol) throws IOException {
@@ -76,7 +76,7 @@ public final class EventFile implements SlotObserver, Closeable {
 
     /** Tells the observer the events of a file, but for a last line that a kill has cut short. */
     public static void read(Path file, SlotProtocol protocol, SlotObserver to) throws IOException {
-        ReferenceCodecs<LogBatch> codecs = protocol.codecs();
+        OutOfBandValueCodecs<LogBatch> codecs = protocol.codecs();
         String text = Files.readString(file);
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
             List<String> words = List.of(line.split(" ", -1));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and its driver.
  */
 @NullMarked
-final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberEnvironment<P> {
+final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterceptor<P> {
     private static final long NEVER = Long.MAX_VALUE;
 
     private record Start<P extends RoundProcess<?, ?>>(

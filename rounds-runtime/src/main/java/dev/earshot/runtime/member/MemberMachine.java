@@ -40,7 +40,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     private final Deadlines<P> deadlines = new Deadlines<>();
     private final Lingering<P> done = new Lingering<>();
-    private final MemberEnvironment<P> environment;
+    private final MemberInterceptor<P> environment;
     private final int timersPerTick;
 
     private boolean up = true;
@@ -182,9 +182,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             return overseen ? new PastResults.ByNumber(archived) : new PastResults.ByAge(archived);
         }
 
-        private MemberEnvironment<P> environment() {
+        private MemberInterceptor<P> environment() {
             if (faults == null && syncNanos == null && !overseen) {
-                return new MemberEnvironment<>() {};
+                return new MemberInterceptor<>() {};
             }
             return new FaultInjector<>(
                     faults == null ? Faults.seeded(0).from(context.self(), context.n()) : faults,

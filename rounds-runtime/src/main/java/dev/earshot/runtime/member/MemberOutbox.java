@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** Gathers outgoing messages by destination. */
 final class MemberOutbox {
     private final int n;
-    private final MemberEnvironment<?> environment;
+    private final MemberInterceptor<?> environment;
     private final Transport transport;
     private final Batch[] outgoing;
     private final int[] capacities;
@@ -16,7 +16,7 @@ final class MemberOutbox {
     private int gathered;
     private long posted;
 
-    MemberOutbox(int n, MemberEnvironment<?> environment, Transport transport) {
+    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport) {
         this.n = n;
         this.environment = environment;
         this.transport = transport;

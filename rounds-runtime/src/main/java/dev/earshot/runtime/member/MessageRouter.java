@@ -18,7 +18,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     private static final SenderStatus[] PROGRESS = SenderStatus.values();
 
     private final ProcessContext<P> context;
-    private final MemberEnvironment<P> environment;
+    private final MemberInterceptor<P> environment;
     private final LiveInstances<P> live;
     private final Turn<P> turn;
     private final MemberOutbox outbox;
@@ -30,7 +30,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     MessageRouter(
             ProcessContext<P> context,
             int mostEarly,
-            MemberEnvironment<P> environment,
+            MemberInterceptor<P> environment,
             LiveInstances<P> live,
             Turn<P> turn,
             MemberOutbox outbox,

@@ -17,7 +17,7 @@ import java.util.function.LongUnaryOperator;
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
-    private final MemberEnvironment<P> environment;
+    private final MemberInterceptor<P> environment;
     private final ModelContext site;
     private final MemberOutbox outbox;
     private final Deadlines<P> deadlines;
@@ -34,7 +34,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     /** @param noticeDue from the time of a result to that of its notice */
     Turn(
             ProcessContext<P> context,
-            MemberEnvironment<P> environment,
+            MemberInterceptor<P> environment,
             MemberOutbox outbox,
             Deadlines<P> deadlines,
             Lingering<P> done,

@@ -5,8 +5,8 @@ import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
 import dev.earshot.runtime.wire.InstanceSet;
-import dev.earshot.runtime.wire.JournalStamp;
 import dev.earshot.runtime.wire.PeerAdmission;
+import dev.earshot.runtime.wire.SenderJournalPosition;
 import dev.earshot.runtime.wire.Wire;
 import java.util.List;
 
@@ -40,11 +40,11 @@ final class FrameInbox {
         if (first instanceof Frame.Hello hello) {
             hello(frame, hello, now);
         } else if (links.proves(frame.from(), frame.token())
-                && links.listensTo(frame.from(), first instanceof JournalStamp stamp ? stamp : null)
+                && links.listensTo(frame.from(), first instanceof SenderJournalPosition stamp ? stamp : null)
                 && links.isLinked(frame.from())) {
             groups.suspect(contacts.heard(frame.from(), now));
             parts.forEach(part -> pass(frame.from(), part));
-        } else if (parts.stream().anyMatch(part -> !(part instanceof JournalStamp))) {
+        } else if (parts.stream().anyMatch(part -> !(part instanceof SenderJournalPosition))) {
             unlinked++;
         }
     }

@@ -31,7 +31,7 @@ public final class ProgressState {
 
     private @Nullable MessageRetention retention;
     private @Nullable SentMessageArchive archive;
-    private @Nullable ReportedResults reports;
+    private @Nullable PeerDecisionTally reports;
     private int current;
 
     /**
@@ -189,7 +189,7 @@ public final class ProgressState {
 
     /** Whether a result that another process told can be believed. */
     public boolean isConfirmed(int from, Object value) {
-        reports = reports == null ? new ReportedResults(regime.liars()) : reports;
+        reports = reports == null ? new PeerDecisionTally(regime.liars()) : reports;
         return reports.confirm(from, value);
     }
 }

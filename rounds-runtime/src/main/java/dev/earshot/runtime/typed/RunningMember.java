@@ -61,7 +61,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     private final Executor blocking;
     private final @Nullable WriteBehindDisk disk;
     private final DecisionStreams<O> streams;
-    private final LocalProcessLocks processes;
+    private final MemberActorRegistry processes;
     private final MemberWaker<I, O> waker;
     private final MemberDiscovery discovery;
     private final Cancellable shutdownTask;
@@ -96,7 +96,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
                 setup.name(), MemberSetup.count(config, "stream-buffer"), settings.results(), mostOpen);
         this.blocking =
                 system.dispatchers().lookup(DispatcherSelector.fromConfig(config.getString("journal-dispatcher")));
-        this.processes = system.registerExtension(LocalProcessLocks.ID);
+        this.processes = system.registerExtension(MemberActorRegistry.ID);
         CompletableFuture<?> predecessor = processes.claim(setup, context.getSelf());
         this.waker = new MemberWaker<>(context);
         try {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public record AdmissionState(
-        long incarnation, InstanceSet barred, List<JournalPoint> starts, String wentBack, List<Peer> peers) {
+        long incarnation, InstanceSet barred, List<JournalSyncMark> starts, String wentBack, List<Peer> peers) {
     /**
      * What a member stores of one peer.
      *
@@ -36,7 +36,7 @@ public record AdmissionState(
      */
     @Internal
     public record Peer(
-            long incarnation, InstanceSet demanded, List<Long> retired, JournalPoint mark, long confirmedIn) {}
+            long incarnation, InstanceSet demanded, List<Long> retired, JournalSyncMark mark, long confirmedIn) {}
 
     private record Known(long incarnation, long floor, List<Long> retired) {}
 
@@ -53,22 +53,23 @@ public record AdmissionState(
     public static AdmissionState read(byte[] note) {
         ByteReader in = new ByteReader(note);
         FirstPart first = FIRST_PART.read(in);
-        List<JournalPoint> starts = new ArrayList<>();
+        List<JournalSyncMark> starts = new ArrayList<>();
         List<Peer> peers = new ArrayList<>();
         if (in.remaining() == 0) {
             for (Known it : first.peers()) {
-                peers.add(new Peer(it.incarnation(), InstanceSet.upTo(it.floor()), it.retired(), JournalPoint.NONE, 0));
+                peers.add(new Peer(
+                        it.incarnation(), InstanceSet.upTo(it.floor()), it.retired(), JournalSyncMark.NONE, 0));
             }
             return new AdmissionState(first.incarnation(), InstanceSet.upTo(first.floor()), starts, "", peers);
         }
         InstanceSet barred = InstanceSet.read(in);
         String wentBack = TEXT.read(in);
         for (int left = in.readLength(); left > 0; left--) {
-            starts.add(JournalPoint.read(in));
+            starts.add(JournalSyncMark.read(in));
         }
         for (Known it : first.peers()) {
             peers.add(new Peer(
-                    it.incarnation(), InstanceSet.read(in), it.retired(), JournalPoint.read(in), in.readNumber()));
+                    it.incarnation(), InstanceSet.read(in), it.retired(), JournalSyncMark.read(in), in.readNumber()));
         }
         return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers);
     }

@@ -24,10 +24,10 @@ import org.jspecify.annotations.NullMarked;
 public record HelloTrailer(
         int version,
         Identity identity,
-        JournalPoint journal,
+        JournalSyncMark journal,
         long rememberedOf,
-        JournalPoint remembered,
-        Optional<JournalPoint> confirmed,
+        JournalSyncMark remembered,
+        Optional<JournalSyncMark> confirmed,
         InstanceSet demanded,
         PidSet silent)
         implements Frame.Extension {}

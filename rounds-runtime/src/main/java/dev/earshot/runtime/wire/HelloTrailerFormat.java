@@ -79,10 +79,10 @@ final class HelloTrailerFormat {
         return Optional.of(new HelloTrailer(
                 (int) version,
                 Arrays.equals(identity, ownBytes) ? own : Identity.read(identity),
-                JournalPoint.read(new ByteReader(required(entries, JOURNAL))),
+                JournalSyncMark.read(new ByteReader(required(entries, JOURNAL))),
                 remembered.readNumber(),
-                JournalPoint.read(remembered),
-                Optional.ofNullable(entries[CONFIRMED]).map(it -> JournalPoint.read(new ByteReader(it))),
+                JournalSyncMark.read(remembered),
+                Optional.ofNullable(entries[CONFIRMED]).map(it -> JournalSyncMark.read(new ByteReader(it))),
                 InstanceSet.read(new ByteReader(required(entries, DEMANDED))),
                 entries[SILENT] == null ? PidSet.empty() : PROCESSES.read(new ByteReader(entries[SILENT]))));
     }

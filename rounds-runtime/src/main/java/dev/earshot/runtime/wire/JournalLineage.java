@@ -17,10 +17,10 @@ final class JournalLineage {
     private static final int LATEST = 8;
 
     /** The end of each earlier start, the oldest first. */
-    private final List<JournalPoint> earlier = new ArrayList<>();
+    private final List<JournalSyncMark> earlier = new ArrayList<>();
 
     private final List<Long> confirmedIn;
-    private JournalPoint current;
+    private JournalSyncMark current;
 
     /**
      * Begins a new start.
@@ -29,19 +29,19 @@ final class JournalLineage {
      * @param confirmedIn for each peer, as {@link #confirmedIn} gave it
      * @param position at which the journal was opened
      */
-    JournalLineage(List<JournalPoint> starts, List<Long> confirmedIn, long position, long id) {
+    JournalLineage(List<JournalSyncMark> starts, List<Long> confirmedIn, long position, long id) {
         this.confirmedIn = new ArrayList<>(confirmedIn);
         long last = starts.isEmpty() ? 0 : starts.get(starts.size() - 1).start();
-        for (JournalPoint each : starts) {
+        for (JournalSyncMark each : starts) {
             if (each.start() > last - LATEST || confirmedIn.contains(each.start())) {
                 earlier.add(each.start() == last ? each.at(position) : each);
             }
         }
-        this.current = new JournalPoint(last + 1, id, position);
+        this.current = new JournalSyncMark(last + 1, id, position);
     }
 
     /** The point that is durable. */
-    JournalPoint current() {
+    JournalSyncMark current() {
         return current;
     }
 
@@ -50,11 +50,11 @@ final class JournalLineage {
     }
 
     /** The furthest point of the start that the peer remembers, or empty if the journal lacks what it remembers. */
-    Optional<JournalPoint> confirm(int peer, JournalPoint remembered) {
-        if (remembered.equals(JournalPoint.NONE)) {
+    Optional<JournalSyncMark> confirm(int peer, JournalSyncMark remembered) {
+        if (remembered.equals(JournalSyncMark.NONE)) {
             return Optional.of(remembered);
         }
-        for (JournalPoint end : starts()) {
+        for (JournalSyncMark end : starts()) {
             if (end.start() == remembered.start()) {
                 return Optional.of(end).filter(it -> it.covers(remembered));
             }
@@ -69,8 +69,8 @@ final class JournalLineage {
     }
 
     /** The earlier starts, and then the current one. */
-    List<JournalPoint> starts() {
-        List<JournalPoint> all = new ArrayList<>(earlier);
+    List<JournalSyncMark> starts() {
+        List<JournalSyncMark> all = new ArrayList<>(earlier);
         all.add(current);
         return all;
     }

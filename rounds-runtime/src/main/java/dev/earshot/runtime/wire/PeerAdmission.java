@@ -45,9 +45,9 @@ public final class PeerAdmission {
         InstanceSet demanded = new InstanceSet();
         List<Long> retired = List.of();
         /** How far the other's journal has come; none while the two speak wire 1. */
-        JournalPoint mark = JournalPoint.NONE;
+        JournalSyncMark mark = JournalSyncMark.NONE;
         /** The answer to the mark that the other has shown last. */
-        Optional<JournalPoint> confirmed = Optional.empty();
+        Optional<JournalSyncMark> confirmed = Optional.empty();
 
         Token given = Token.NONE;
         Token taken = Token.NONE;
@@ -119,7 +119,7 @@ public final class PeerAdmission {
                 link.incarnation = peer.incarnation();
                 link.demanded = peer.demanded();
                 link.retired = peer.retired();
-                link.mark = identity == null ? JournalPoint.NONE : peer.mark();
+                link.mark = identity == null ? JournalSyncMark.NONE : peer.mark();
                 confirmedIn.set(q, peer.confirmedIn());
             }
         }
@@ -175,8 +175,9 @@ public final class PeerAdmission {
     /**
      * What frames of wire 2 say of this member's journal.
      */
-    public JournalStamp stamp() {
-        return new JournalStamp(lineage.current().id(), lineage.current().position());
+    public SenderJournalPosition stamp() {
+        return new SenderJournalPosition(
+                lineage.current().id(), lineage.current().position());
     }
 
     /**
@@ -185,7 +186,7 @@ public final class PeerAdmission {
      *
      * @param stamp null on wire 1
      */
-    public boolean listensTo(int from, @Nullable JournalStamp stamp) {
+    public boolean listensTo(int from, @Nullable SenderJournalPosition stamp) {
         Link link = links[from];
         if (link.mark.id() != (stamp == null ? 0 : stamp.id())) {
             return false;
@@ -225,8 +226,8 @@ public final class PeerAdmission {
         if (hello.accepted() == incarnation && hello.floor() == NEVER) {
             throw replaced(from);
         }
-        JournalPoint remembered =
-                more != null && more.rememberedOf() == incarnation ? more.remembered() : JournalPoint.NONE;
+        JournalSyncMark remembered =
+                more != null && more.rememberedOf() == incarnation ? more.remembered() : JournalSyncMark.NONE;
         if (more != null) {
             confirm(from, remembered);
         }
@@ -280,7 +281,7 @@ public final class PeerAdmission {
     }
 
     /** Checks that this journal has the point that the other remembers of it. */
-    private void confirm(int from, JournalPoint remembered) {
+    private void confirm(int from, JournalSyncMark remembered) {
         links[from].confirmed = lineage.confirm(from, remembered);
         if (links[from].confirmed.isEmpty()) {
             wentBack = "p" + from + " has seen it at " + remembered + ", which it lacks";
@@ -305,7 +306,7 @@ public final class PeerAdmission {
     /** Whether the hello is of the start that this member listens to. A confirmation of the mark makes it so. */
     private boolean adopts(int from, HelloTrailer trailer) {
         Link link = links[from];
-        JournalPoint journal = trailer.journal();
+        JournalSyncMark journal = trailer.journal();
         if (journal.id() != link.mark.id()) {
             if (trailer.confirmed().filter(it -> it.covers(link.mark)).isEmpty()) {
                 return false;
@@ -318,7 +319,7 @@ public final class PeerAdmission {
                     .flatMap(own -> own.note(trailer.identity()))
                     .ifPresent(note -> notices.accept("notes that p" + from + " " + note));
         }
-        return listensTo(from, new JournalStamp(journal.id(), journal.position()));
+        return listensTo(from, new SenderJournalPosition(journal.id(), journal.position()));
     }
 
     private void meet(int from, long other, InstanceSet heard) {
@@ -335,7 +336,7 @@ public final class PeerAdmission {
             link.demanded.addAll(barred);
             link.demanded.addAll(heard);
         }
-        link.mark = JournalPoint.NONE;
+        link.mark = JournalSyncMark.NONE;
         // what an earlier incarnation has sent may be on its way
         link.given = Token.random(random);
         link.answer = null;

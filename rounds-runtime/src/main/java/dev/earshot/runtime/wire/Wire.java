@@ -103,7 +103,7 @@ public final class Wire {
     }
 
     /** Begins a frame of wire 2 or 3; parts follow. */
-    public static void writeHeader(int from, Token token, JournalStamp stamp, ByteWriter out) {
+    public static void writeHeader(int from, Token token, SenderJournalPosition stamp, ByteWriter out) {
         out.writeByte(STAMPED);
         writeSender(from, token, out);
         out.writeNumber(stamp.id());
@@ -162,7 +162,7 @@ public final class Wire {
         Token token = new Token(in.readNumber(), in.readNumber());
         List<Frame.Part> parts = new ArrayList<>();
         if (version > VERSION) {
-            parts.add(new JournalStamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
+            parts.add(new SenderJournalPosition(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
             int kind = in.readChoice(version == VERSION ? INPUT : ANSWER);

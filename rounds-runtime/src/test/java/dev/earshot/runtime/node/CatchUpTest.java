@@ -9,8 +9,8 @@ import dev.earshot.runtime.instances.OrphanedInstances;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
-import dev.earshot.runtime.wire.JournalStamp;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.SenderJournalPosition;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
@@ -231,7 +231,7 @@ class CatchUpTest {
     /** A frame for each part, as if they were large. */
     private static List<ScriptedGroup.Mail> split(ScriptedGroup.Mail mail) {
         Frame frame = ScriptedGroup.BLUEPRINT.wire().read(mail.frame(), (p, token) -> true);
-        if (frame.parts().size() < 2 || !(frame.parts().get(0) instanceof JournalStamp stamp)) {
+        if (frame.parts().size() < 2 || !(frame.parts().get(0) instanceof SenderJournalPosition stamp)) {
             return List.of(mail);
         }
         return parts(mail)

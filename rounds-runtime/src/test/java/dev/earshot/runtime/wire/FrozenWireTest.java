@@ -28,7 +28,7 @@ class FrozenWireTest {
             new Wire(IDENTITY, 3, 2, Protocol.of(ToyLastVoting<String>::new), String.class, false);
     private static final Token TOKEN = new Token(7, -9);
     private static final Frame.Hello HELLO = new Frame.Hello(new Token(3, 4), TEXT, 11, 13, 500);
-    private static final JournalStamp STAMP = new JournalStamp(-5, 70);
+    private static final SenderJournalPosition STAMP = new SenderJournalPosition(-5, 70);
     private static final Frame.Input INPUT = new Frame.Input(2, 1, 301, "d");
 
     private static byte[] frozen(int version, String name) throws IOException {
@@ -64,10 +64,10 @@ class FrozenWireTest {
         HelloTrailer trailer = new HelloTrailer(
                 2,
                 IDENTITY,
-                new JournalPoint(4, -5, 70),
+                new JournalSyncMark(4, -5, 70),
                 13,
-                new JournalPoint(1, 21, 30),
-                Optional.of(new JournalPoint(3, 23, 60)),
+                new JournalSyncMark(1, 21, 30),
+                Optional.of(new JournalSyncMark(3, 23, 60)),
                 demanded(),
                 PidSet.of(Pid.of(2)));
 
@@ -148,12 +148,12 @@ class FrozenWireTest {
         AdmissionState second = new AdmissionState(
                 11,
                 demanded(),
-                List.of(new JournalPoint(3, 23, 60), new JournalPoint(4, -5, 70)),
+                List.of(new JournalSyncMark(3, 23, 60), new JournalSyncMark(4, -5, 70)),
                 "",
-                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new JournalPoint(1, 21, 30), 4)));
+                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new JournalSyncMark(1, 21, 30), 4)));
 
         assertThat(first.peers().get(1))
-                .isEqualTo(new AdmissionState.Peer(13, InstanceSet.upTo(500), List.of(11L), JournalPoint.NONE, 0));
+                .isEqualTo(new AdmissionState.Peer(13, InstanceSet.upTo(500), List.of(11L), JournalSyncMark.NONE, 0));
         assertThat(first.bytes(false)).isEqualTo(frozen(1, "admission"));
         assertThat(AdmissionState.read(frozen(2, "admission"))).isEqualTo(second);
         assertThat(second.bytes(true)).isEqualTo(frozen(2, "admission"));

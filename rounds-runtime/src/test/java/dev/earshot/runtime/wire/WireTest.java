@@ -48,12 +48,12 @@ class WireTest {
 
     private byte[] frame(List<Frame.Part> parts) {
         ByteWriter out = new ByteWriter();
-        if (!parts.isEmpty() && parts.get(0) instanceof JournalStamp stamp) {
+        if (!parts.isEmpty() && parts.get(0) instanceof SenderJournalPosition stamp) {
             Wire.writeHeader(1, TOKEN, stamp, out);
         } else {
             Wire.writeHeader(1, TOKEN, out);
         }
-        parts.stream().filter(part -> !(part instanceof JournalStamp)).forEach(part -> wire.write(part, out));
+        parts.stream().filter(part -> !(part instanceof SenderJournalPosition)).forEach(part -> wire.write(part, out));
         return out.take();
     }
 
@@ -77,8 +77,8 @@ class WireTest {
         run.settle();
         frames.add(frame(List.of(wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(new Frame.Hello(TOKEN, "who", 1, 2, 3))));
-        JournalPoint mark = new JournalPoint(2, -5, 70);
-        frames.add(frame(List.of(new JournalStamp(-5, 70), wire.input(0, 0, 5, VALUE))));
+        JournalSyncMark mark = new JournalSyncMark(2, -5, 70);
+        frames.add(frame(List.of(new SenderJournalPosition(-5, 70), wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(
                 new Frame.Hello(TOKEN, "who", 1, 2, 3),
                 new HelloTrailer(

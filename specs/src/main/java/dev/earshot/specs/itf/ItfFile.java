@@ -56,7 +56,7 @@ public final class ItfFile {
     private final int leastRound;
 
     /** Reads the text twice, since the states may come before what is needed to read them. */
-    private ItfFile(String name, TraceText text) throws IOException {
+    private ItfFile(String name, TraceInputSource text) throws IOException {
         this.expect = new Expect(name);
         Json.Record file =
                 expect.object(JsonReader.read(name, text.open(), json -> json.without("states")), "an ITF trace");
@@ -138,7 +138,7 @@ public final class ItfFile {
      * @throws MalformedFileException if it is not what {@link ItfWriter} writes
      */
     public static ItfFile read(String name, Path file) throws IOException {
-        return new ItfFile(name, TraceText.of(name, file));
+        return new ItfFile(name, TraceInputSource.of(name, file));
     }
 
     /**

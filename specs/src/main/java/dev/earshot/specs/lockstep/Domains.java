@@ -13,7 +13,7 @@ import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.specs.values.DeepCopier;
-import dev.earshot.specs.values.SmallContainers;
+import dev.earshot.specs.values.SmallContainerEnumerator;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -279,12 +279,12 @@ public final class Domains {
         complete = false;
         if (input != null
                 && (place.type().kind() != ValueKind.SET
-                        || of(place.parts().get(0)).size() > SmallContainers.FEW)) {
+                        || of(place.parts().get(0)).size() > SmallContainerEnumerator.FEW)) {
             throw new Branching(noDomain(place));
         }
         List<List<Object>> domains = place.parts().stream().map(this::of).toList();
-        small(SmallContainers.count(domains), place);
-        return SmallContainers.of(place.type(), domains);
+        small(SmallContainerEnumerator.count(domains), place);
+        return SmallContainerEnumerator.of(place.type(), domains);
     }
 
     /** Nothing tells which objects the code of a helper class can make, so any content is tried. */

@@ -281,7 +281,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
                 }
             }
             int round = faultsLast ? run.round() : protocol.roundOrder().place(run.round());
-            return archive.visit(reshaped.applyAsLong(StateShape.of(round, shown)), run.round(), () -> {
+            return archive.visit(reshaped.applyAsLong(AbstractStateHash.of(round, shown)), run.round(), () -> {
                 Moment moment = new Moment(run.round(), alive, initial, rows(values));
                 return new Point(root, last, List.copyOf(coordinators), moment);
             });

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States from which random runs go on, one for each {@link StateShape}. A fault that needs several unlikely rounds is then
+ * States from which random runs go on, one for each {@link AbstractStateHash}. A fault that needs several unlikely rounds is then
  * found one round at a time.
  *
  * @param <T> what is kept of a state

@@ -97,10 +97,10 @@ public record CollectionTraits(
             forms.put(map.getClass(), CollectionForm.IMMUTABLE_MAP);
         }
         forms.put(Arrays.asList(1, 2).getClass(), CollectionForm.FIXED_SIZE_LIST);
-        forms.put(UnorderedCollections.MutableSet.class, CollectionForm.HASH_SET);
-        forms.put(UnorderedCollections.MutableMap.class, CollectionForm.HASH_MAP);
-        forms.put(UnorderedCollections.FixedSet.class, CollectionForm.IMMUTABLE_SET);
-        forms.put(UnorderedCollections.FixedMap.class, CollectionForm.IMMUTABLE_MAP);
+        forms.put(UnorderedCollectionStandIns.MutableSet.class, CollectionForm.HASH_SET);
+        forms.put(UnorderedCollectionStandIns.MutableMap.class, CollectionForm.HASH_MAP);
+        forms.put(UnorderedCollectionStandIns.FixedSet.class, CollectionForm.IMMUTABLE_SET);
+        forms.put(UnorderedCollectionStandIns.FixedMap.class, CollectionForm.IMMUTABLE_MAP);
         return forms;
     }
 
@@ -348,10 +348,10 @@ public record CollectionTraits(
             case VECTOR -> new Vector<>();
             case STACK -> new Stack<>();
             case PRIORITY_QUEUE -> new PriorityQueue<>(comparator);
-            case HASH_SET, IMMUTABLE_SET -> new UnorderedCollections.MutableSet();
+            case HASH_SET, IMMUTABLE_SET -> new UnorderedCollectionStandIns.MutableSet();
             case LINKED_HASH_SET -> new LinkedHashSet<>();
             case TREE_SET -> new TreeSet<>(comparator);
-            case HASH_MAP, IMMUTABLE_MAP -> new UnorderedCollections.MutableMap();
+            case HASH_MAP, IMMUTABLE_MAP -> new UnorderedCollectionStandIns.MutableMap();
             case LINKED_HASH_MAP -> new LinkedHashMap<>();
             case TREE_MAP -> new TreeMap<>(comparator);
             case ENUM_SET, ENUM_MAP -> throw new IllegalStateException(form + " needs the class of its keys");
@@ -373,8 +373,8 @@ public record CollectionTraits(
             case FIXED_SIZE_LIST -> Arrays.asList(parts.clone());
             case IMMUTABLE_LIST ->
                 ((List<?>) target).contains(null) ? Arrays.stream(parts).toList() : List.copyOf((List<?>) target);
-            case IMMUTABLE_SET -> new UnorderedCollections.FixedSet((Set<?>) target);
-            case IMMUTABLE_MAP -> new UnorderedCollections.FixedMap((Map<?, ?>) target);
+            case IMMUTABLE_SET -> new UnorderedCollectionStandIns.FixedSet((Set<?>) target);
+            case IMMUTABLE_MAP -> new UnorderedCollectionStandIns.FixedMap((Map<?, ?>) target);
             default -> target;
         };
         return readOnly ? wrapped(made) : made;

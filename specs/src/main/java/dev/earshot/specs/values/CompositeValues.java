@@ -63,11 +63,11 @@ public final class CompositeValues {
         if (left == null || right == null || left.getClass() != right.getClass()) {
             return false;
         }
-        if (left instanceof UnorderedCollections.MutableMap one
-                && right instanceof UnorderedCollections.MutableMap other) {
+        if (left instanceof UnorderedCollectionStandIns.MutableMap one
+                && right instanceof UnorderedCollectionStandIns.MutableMap other) {
             return areSame(one.keySet(), other.keySet()) && areSame(one.values(), other.values());
         }
-        return (left.getClass() == ArrayList.class || left instanceof UnorderedCollections.MutableSet)
+        return (left.getClass() == ArrayList.class || left instanceof UnorderedCollectionStandIns.MutableSet)
                 && areSame((Collection<?>) left, (Collection<?>) right);
     }
 

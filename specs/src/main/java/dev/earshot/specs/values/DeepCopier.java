@@ -134,7 +134,7 @@ public final class DeepCopier {
             }
             return true;
         }
-        if (value instanceof UnorderedCollections.MutableMap map) {
+        if (value instanceof UnorderedCollectionStandIns.MutableMap map) {
             for (Object each : map.values()) {
                 if (!CompositeValues.isScalar(each)) {
                     return false;
@@ -142,7 +142,7 @@ public final class DeepCopier {
             }
             return ascend(map.keySet());
         }
-        return value instanceof UnorderedCollections.MutableSet set
+        return value instanceof UnorderedCollectionStandIns.MutableSet set
                 ? ascend(set)
                 : type.isArray() && type.getComponentType().isPrimitive();
     }
@@ -162,10 +162,10 @@ public final class DeepCopier {
         if (value instanceof ArrayList<?> list) {
             return list.clone();
         }
-        if (value instanceof UnorderedCollections.MutableSet set) {
+        if (value instanceof UnorderedCollectionStandIns.MutableSet set) {
             return set.clone();
         }
-        if (value instanceof UnorderedCollections.MutableMap map) {
+        if (value instanceof UnorderedCollectionStandIns.MutableMap map) {
             return map.clone();
         }
         Object array = Array.newInstance(value.getClass().getComponentType(), Array.getLength(value));

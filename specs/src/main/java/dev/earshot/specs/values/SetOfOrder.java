@@ -25,7 +25,7 @@ public final class SetOfOrder {
             ordered.put(parts[at], parts[at + width - 1]);
         }
         return width == 2
-                ? new UnorderedCollections.FixedMap(ordered)
-                : new UnorderedCollections.FixedSet(ordered.keySet());
+                ? new UnorderedCollectionStandIns.FixedMap(ordered)
+                : new UnorderedCollectionStandIns.FixedSet(ordered.keySet());
     }
 }

@@ -52,7 +52,7 @@ class TraceLimitsTest {
     void a_file_that_is_too_large_or_has_no_end_is_refused() throws IOException {
         Path large = folder.resolve("large.json");
         try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {
-            file.setLength(TraceText.MAX_BYTES + 1L);
+            file.setLength(TraceInputSource.MAX_BYTES + 1L);
         }
 
         assertThatThrownBy(() -> ItfFile.read(large))

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.advice;
 
-import static dev.earshot.verifier.advice.AdviceText.quoted;
+import static dev.earshot.verifier.advice.AdviceFormatting.quoted;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -110,7 +110,7 @@ final class FalseObligationAdviser {
                 open.obligation().round());
         return new SuggestedStep(
                         "the proof needs more than using(…) allows it",
-                        "add " + AdviceText.arguments(names) + " to " + open.proof() + ".using(…); " + result)
+                        "add " + AdviceFormatting.arguments(names) + " to " + open.proof() + ".using(…); " + result)
                 .of(Cause.CLAIM, Optional.of(example))
                 .because(ProofAdviser.RESTRICTED);
     }
@@ -211,10 +211,10 @@ final class FalseObligationAdviser {
         if (!fields.isEmpty()) {
             List<String> silent =
                     fields.stream().filter(field -> !isMentioned(open, field)).toList();
-            next += ": the violation depends on " + AdviceText.joined(fields)
+            next += ": the violation depends on " + AdviceFormatting.joined(fields)
                     + (silent.isEmpty()
                             ? ""
-                            : ", and no premise about that state mentions " + AdviceText.joined(silent));
+                            : ", and no premise about that state mentions " + AdviceFormatting.joined(silent));
         }
         if (open.kind() == Obligation.Kind.DEFINED
                 && step.flatMap(Trace::violation).map(Violation::where).isPresent()) {

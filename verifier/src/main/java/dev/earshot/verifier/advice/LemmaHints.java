@@ -1,7 +1,7 @@
 package dev.earshot.verifier.advice;
 
-import static dev.earshot.verifier.advice.AdviceText.joined;
-import static dev.earshot.verifier.advice.AdviceText.quoted;
+import static dev.earshot.verifier.advice.AdviceFormatting.joined;
+import static dev.earshot.verifier.advice.AdviceFormatting.quoted;
 
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;

@@ -99,7 +99,7 @@ record OpenObligation(RoundSystem system, ProofObligation obligation) {
 
     /** As in {@code spec.proof("agreement")}. */
     String proof() {
-        return "spec.proof(" + AdviceText.quoted(name()) + ")";
+        return "spec.proof(" + AdviceFormatting.quoted(name()) + ")";
     }
 
     /** The reading of the claim that is the goal. */

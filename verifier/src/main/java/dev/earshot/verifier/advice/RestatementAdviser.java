@@ -1,6 +1,6 @@
 package dev.earshot.verifier.advice;
 
-import static dev.earshot.verifier.advice.AdviceText.quoted;
+import static dev.earshot.verifier.advice.AdviceFormatting.quoted;
 
 import dev.earshot.verifier.advice.ClaimAdvice.SuggestedStep;
 import dev.earshot.verifier.formula.Sequent.Labelled;

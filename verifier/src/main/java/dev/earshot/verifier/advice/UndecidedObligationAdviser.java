@@ -1,6 +1,6 @@
 package dev.earshot.verifier.advice;
 
-import static dev.earshot.verifier.advice.AdviceText.quoted;
+import static dev.earshot.verifier.advice.AdviceFormatting.quoted;
 
 import dev.earshot.verifier.advice.ClaimAdvice.SuggestedStep;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
@@ -110,7 +110,7 @@ final class UndecidedObligationAdviser {
     }
 
     private String places() {
-        return AdviceText.joined(
+        return AdviceFormatting.joined(
                 given().stream().map(it -> it.where().toString()).distinct().toList());
     }
 
@@ -208,7 +208,7 @@ final class UndecidedObligationAdviser {
                                         ? ", in place of its using(…)"
                                         : "")
                                 + "; with fewer premises this obligation is proved",
-                        List.of(open.proof() + ".using(" + AdviceText.arguments(names) + ");")));
+                        List.of(open.proof() + ".using(" + AdviceFormatting.arguments(names) + ");")));
     }
 
     private static List<Sequent> without(List<Sequent> sequents, List<GuidedClaim> claims) {

@@ -46,7 +46,7 @@ import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.SequenceFacts;
+import dev.earshot.verifier.transition.SequentialCompositionFacts;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -125,7 +125,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 claims.enforced(),
                 claims.claims(),
                 claims.terminations(),
-                SequenceFacts.of(model.order().opening(), model.order().perPhase(), handover.operations));
+                SequentialCompositionFacts.of(
+                        model.order().opening(), model.order().perPhase(), handover.operations));
     }
 
     /** A constant of one process must be the same in the next one that is made. */

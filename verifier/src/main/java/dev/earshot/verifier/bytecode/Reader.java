@@ -129,7 +129,7 @@ public final class Reader {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
         RoundSystem said = read.orElseThrow();
-        RoundSystem system = Presence.use(said, OverflowFreeFields.inexactInGiven(protocol, said));
+        RoundSystem system = Presence.use(said, FieldsUnaffectedByInitOverflow.inexactInGiven(protocol, said));
         UnaryOperator<Term> restated = Presence.restating(said, system);
         closing.forEach(rule -> rules.accept(rule.map(restated)));
         return new Reading(

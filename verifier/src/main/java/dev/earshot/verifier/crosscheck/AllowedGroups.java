@@ -6,7 +6,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -48,12 +48,12 @@ final class AllowedGroups<P extends RoundProcess<?, ?>> {
     }
 
     /** The groups that the constraints of this system allow. */
-    static <P extends RoundProcess<?, ?>> AllowedGroups<P> of(ProofContext<P> context) {
+    static <P extends RoundProcess<?, ?>> AllowedGroups<P> of(ObligationContext<P> context) {
         return new AllowedGroups<>(context.instances, context.session.groups().allowed(), n -> solve(context, n));
     }
 
     /** Parameters that satisfy the constraints in a group of n, however large they must be. */
-    private static Optional<Map<String, Integer>> solve(ProofContext<?> context, int n) {
+    private static Optional<Map<String, Integer>> solve(ObligationContext<?> context, int n) {
         SearchResult search = context.scheduler
                 .prover(context.options.proving())
                 .satisfiable("constraints", new Premises(context.system).constraints(), n);

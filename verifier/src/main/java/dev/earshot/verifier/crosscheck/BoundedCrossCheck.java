@@ -2,8 +2,8 @@ package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decision;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,9 @@ import java.util.Set;
 final class BoundedCrossCheck implements CrossCheck {
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
-        Map<ProofObligation, Decision> decided = proofs.decisions().byObligation();
+        Map<ProofObligation, ObligationDecision> decided = proofs.decisions().byObligation();
         int incomplete = 0;
-        for (Decision decision : decided.values()) {
+        for (ObligationDecision decision : decided.values()) {
             if (decision.isProved()) {
                 switch (decision.smallGroups()) {
                     case HOLDS, NOT_APPLICABLE -> {}
@@ -42,7 +42,7 @@ final class BoundedCrossCheck implements CrossCheck {
     }
 
     /** How many obligations would have cost too much with the usual range of integers. */
-    private static long narrowed(ProofContext<?> context, Set<ProofObligation> obligations) {
+    private static long narrowed(ObligationContext<?> context, Set<ProofObligation> obligations) {
         boolean hasKeys = context.system.functions().stream()
                 .anyMatch(it -> it.parameters().size() > 1 && it.parameters().contains(Sort.INT));
         return obligations.stream()
@@ -50,7 +50,7 @@ final class BoundedCrossCheck implements CrossCheck {
                 .count();
     }
 
-    private static AssertionError fault(Decision decision, String why) {
+    private static AssertionError fault(ObligationDecision decision, String why) {
         return new AssertionError('"' + decision.report().name() + "\" counts as proved, but " + why
                 + "; this is an error in Earshot; please report it with the algorithm");
     }

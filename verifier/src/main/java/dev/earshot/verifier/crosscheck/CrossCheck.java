@@ -1,6 +1,6 @@
 package dev.earshot.verifier.crosscheck;
 
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 
 /**
  * One row of {@link RequiredCheck} at work in one verification. For one thread.
@@ -16,10 +16,10 @@ interface CrossCheck {
     default void startOnReading() {}
 
     /** Queues the tasks that need the obligations of a system. Inference adds a second system. */
-    default void startOnObligations(ProofContext<?> context) {}
+    default void startOnObligations(ObligationContext<?> context) {}
 
     /** Queues the tasks that need to know which claims are proved. */
-    default void startOnProofs(ProofContext<?> context, ProvedClaims claims) {}
+    default void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {}
 
     /**
      * Completes the check.

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.crosscheck;
 
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.VerificationScheduler;
 import java.util.EnumMap;
 import java.util.Map;
@@ -27,13 +27,13 @@ public final class CrossCheckRunner {
     }
 
     /** Queues the checks of the reading, with those of this system's obligations. */
-    public void startOnObligations(ProofContext<?> context) {
+    public void startOnObligations(ObligationContext<?> context) {
         startOnReading();
         checks.values().forEach(check -> check.startOnObligations(context));
     }
 
     /** Queues the checks that try these claims on the real code. */
-    public void startOnProofs(ProofContext<?> context, ProvedClaims claims) {
+    public void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {
         checks.values().forEach(check -> check.startOnProofs(context, claims));
     }
 

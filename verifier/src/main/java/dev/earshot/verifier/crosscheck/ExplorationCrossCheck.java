@@ -1,7 +1,7 @@
 package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.verifier.Report.Explored;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +12,13 @@ final class ExplorationCrossCheck implements CrossCheck {
     private final Map<ProvedClaims, SmallGroupExplorations<?>> started = new HashMap<>();
 
     @Override
-    public void startOnProofs(ProofContext<?> context, ProvedClaims claims) {
+    public void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {
         if (claims.obstacleToRuns(context.scheduler).isEmpty()) {
             explorations(context, claims);
         }
     }
 
-    private SmallGroupExplorations<?> explorations(ProofContext<?> context, ProvedClaims claims) {
+    private SmallGroupExplorations<?> explorations(ObligationContext<?> context, ProvedClaims claims) {
         return started.computeIfAbsent(
                 claims,
                 any -> new SmallGroupExplorations<>(

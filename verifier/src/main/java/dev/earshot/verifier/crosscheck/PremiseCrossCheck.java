@@ -4,7 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.ProtocolCodeDigests;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -32,12 +32,12 @@ final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossChec
     }
 
     @Override
-    public void startOnObligations(ProofContext<?> context) {
+    public void startOnObligations(ObligationContext<?> context) {
         tasks.computeIfAbsent(
                 context.system, any -> subject.scheduler().later("validation of the premises", () -> steps(context)));
     }
 
-    private Steps steps(ProofContext<?> context) {
+    private Steps steps(ObligationContext<?> context) {
         List<ProofObligation> obligations = Stream.concat(
                         context.obligations.stream(), Obligations.settled(context.system).keySet().stream())
                 .toList();

@@ -2,8 +2,8 @@ package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decisions;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.smt.Certificate;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +19,8 @@ import java.util.function.Predicate;
  * @param certificates the proofs for a second solver; empty if none is to be asked in this verification
  */
 public record ProofsToCheck(
-        ProofContext<?> context,
-        Decisions decisions,
+        ObligationContext<?> context,
+        ObligationDecisions decisions,
         ProvedClaims claims,
         Map<String, Trace> brokenByRun,
         Predicate<String> excludesRuns,

@@ -11,7 +11,7 @@ import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -46,7 +46,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
     }
 
     /** All claims of the system if it has obligations and all are proved. That is known before the verdicts are. */
-    public static Optional<ProvedClaims> all(RoundSystem system, Decisions decisions) {
+    public static Optional<ProvedClaims> all(RoundSystem system, ObligationDecisions decisions) {
         return decisions.areProved() && !decisions.byObligation().isEmpty()
                 ? Optional.of(of(Stream.concat(
                                 system.claims().stream().map(GuidedClaim::name),
@@ -56,7 +56,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
     }
 
     /** The claims to cross-check, given the provisional verdicts that follow from the decisions. */
-    public static ProvedClaims of(RoundSystem system, Decisions decisions, List<ClaimReport> verdicts) {
+    public static ProvedClaims of(RoundSystem system, ObligationDecisions decisions, List<ClaimReport> verdicts) {
         List<String> proved = verdicts.stream()
                 .filter(claim -> claim.verdict() instanceof Verdict.Proved)
                 .map(ClaimReport::name)

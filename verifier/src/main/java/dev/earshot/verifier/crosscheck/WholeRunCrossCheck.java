@@ -3,7 +3,7 @@ package dev.earshot.verifier.crosscheck;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.crosscheck.WholeRunSampler.Tried;
 import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.Workers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +18,14 @@ final class WholeRunCrossCheck implements CrossCheck {
     private final Map<ProvedClaims, List<Future<Tried>>> started = new HashMap<>();
 
     @Override
-    public void startOnProofs(ProofContext<?> context, ProvedClaims claims) {
+    public void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {
         if (claims.obstacleToRuns(context.scheduler).isEmpty()) {
             tasks(context, claims);
         }
     }
 
-    private <P extends RoundProcess<?, ?>> List<Future<Tried>> tasks(ProofContext<P> context, ProvedClaims claims) {
+    private <P extends RoundProcess<?, ?>> List<Future<Tried>> tasks(
+            ObligationContext<P> context, ProvedClaims claims) {
         return started.computeIfAbsent(claims, any -> {
             AllowedGroups<P> groups = AllowedGroups.of(context);
             List<Integer> sizes = WholeRunSampler.sizes(groups, context.options.validationCases());
@@ -39,7 +40,7 @@ final class WholeRunCrossCheck implements CrossCheck {
     }
 
     private static <P extends RoundProcess<?, ?>> Tried tried(
-            ProofContext<P> context, ProvedClaims claims, AllowedGroups<P> groups, int size, boolean isLong) {
+            ObligationContext<P> context, ProvedClaims claims, AllowedGroups<P> groups, int size, boolean isLong) {
         long seed = context.options.validationSeed();
         int cases = context.options.validationCases();
         return context.results

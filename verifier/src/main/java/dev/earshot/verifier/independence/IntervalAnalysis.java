@@ -20,12 +20,12 @@ import org.jspecify.annotations.NullMarked;
 final class IntervalAnalysis {
     private static final int TRIES = 64;
 
-    private final PhaseGrowthAnalysis magnitudes;
+    private final PhaseLinearityAnalysis magnitudes;
     private final long phases;
     private final TermMemo<Boolean> truths = new TermMemo<>();
     private final TermMemo<Boolean> falsehoods = new TermMemo<>();
 
-    IntervalAnalysis(PhaseGrowthAnalysis magnitudes, long phases) {
+    IntervalAnalysis(PhaseLinearityAnalysis magnitudes, long phases) {
         this.magnitudes = magnitudes;
         this.phases = phases;
     }

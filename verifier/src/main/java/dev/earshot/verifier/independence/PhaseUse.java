@@ -51,7 +51,7 @@ final class PhaseUse {
     }
 
     private final RoundSystem system;
-    private final PhaseGrowthAnalysis magnitudes;
+    private final PhaseLinearityAnalysis magnitudes;
     private final IntervalAnalysis certainty;
     private final int n;
     private final BiFunction<RoundRelation, String, CodePlace> assignments;
@@ -77,7 +77,7 @@ final class PhaseUse {
     PhaseUse(
             RoundSystem system,
             int n,
-            PhaseGrowthAnalysis magnitudes,
+            PhaseLinearityAnalysis magnitudes,
             Set<String> names,
             Phases.Numbering coordinators,
             BiFunction<RoundRelation, String, CodePlace> assignments) {

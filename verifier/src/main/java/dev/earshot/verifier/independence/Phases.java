@@ -96,7 +96,7 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
         Phases phases = DeepStack.call(() -> new PhaseUse(
                         read.system().get(),
                         n,
-                        new PhaseGrowthAnalysis(read.system().get(), n, protocol.parameters(), fromAnyState),
+                        new PhaseLinearityAnalysis(read.system().get(), n, protocol.parameters(), fromAnyState),
                         claims,
                         ofOutput,
                         (round, field) -> AssignmentLocator.in(protocol.rounds().get(round.index()), field)

@@ -61,7 +61,7 @@ public final class TranslationCache {
         private Optional<Definedness> doubtful(int n, Map<String, Integer> parameters) {
             RoundSystem read = system.orElseThrow();
             return DeepStack.call(() -> {
-                PhaseGrowthAnalysis magnitudes = new PhaseGrowthAnalysis(read, n, parameters, false);
+                PhaseLinearityAnalysis magnitudes = new PhaseLinearityAnalysis(read, n, parameters, false);
                 magnitudes.boundByRounds();
                 IntervalAnalysis certainty = new IntervalAnalysis(
                         magnitudes, Limits.ROUNDS / read.rounds().size());

@@ -10,7 +10,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class Earshot {
     private static ProtocolVerifier usual() {
         String cache = System.getProperty("earshot.cache", "");
         ProofStore store = cache.isEmpty() ? ProofStore.none() : ProofStore.in(Path.of(cache));
-        Path lemmas = Path.of(System.getProperty("earshot.lemmas", LemmaFolder.USUAL));
+        Path lemmas = Path.of(System.getProperty("earshot.lemmas", LemmaDirectory.USUAL));
         return new Verifier(Options.usual(), Progress.none(), Reader.create(), store)
                 .withLemmas(lemmas, Boolean.getBoolean("earshot.saveLemmas"))
                 .inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;

@@ -2,7 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.TaskResultCache;
@@ -41,7 +41,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
      */
     private record Unbroken(int largest) {}
 
-    private final ProofContext<P> context;
+    private final ObligationContext<P> context;
     private final Runnable cancelProofs;
     private final FutureTask<Map<String, Unbroken>> exploring;
     private final RunSearches<P> runs;
@@ -54,7 +54,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     private volatile boolean isPartial;
 
     /** An exploration that has not been queued. */
-    FirstExploration(ProofContext<P> context, ProofState proofs, Runnable cancelProofs) {
+    FirstExploration(ObligationContext<P> context, ProofState proofs, Runnable cancelProofs) {
         this.context = context;
         this.proofs = proofs;
         this.cancelProofs = cancelProofs;
@@ -64,7 +64,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     }
 
     /** Queues the exploration for obligations that are all proved. */
-    static <P extends RoundProcess<?, ?>> FirstExploration<P> afterProofs(ProofContext<P> context) {
+    static <P extends RoundProcess<?, ?>> FirstExploration<P> afterProofs(ObligationContext<P> context) {
         FirstExploration<P> exploration = new FirstExploration<>(context, ProofState.PROVED, () -> {});
         exploration.queue();
         return exploration;

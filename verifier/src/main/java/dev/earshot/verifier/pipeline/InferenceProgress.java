@@ -4,9 +4,9 @@ import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.inference.search.InvariantSearchListener;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.InferredLemmas;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Tells the goal of a search, and each claim whose last open obligation it closes. */
 final class InferenceProgress implements InvariantSearchListener {
-    private final ProofContext<?> stated;
+    private final ObligationContext<?> stated;
     private final long effort;
     private final List<InvariantSearch.Invariant> known;
     private final List<ProofObligation> open;
@@ -26,7 +26,11 @@ final class InferenceProgress implements InvariantSearchListener {
      * @param known the invariants that the search starts from
      * @param decided the obligations with these
      */
-    InferenceProgress(ProofContext<?> stated, long effort, List<InvariantSearch.Invariant> known, Decisions decided) {
+    InferenceProgress(
+            ObligationContext<?> stated,
+            long effort,
+            List<InvariantSearch.Invariant> known,
+            ObligationDecisions decided) {
         this.stated = stated;
         this.effort = effort;
         this.known = known;

@@ -11,10 +11,10 @@ import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decision;
-import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.InferredLemmas;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecision;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -36,16 +36,16 @@ import java.util.stream.Collectors;
  * @param <P> the processes
  */
 final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
-    private final ProofContext<P> stated;
-    private final Decisions before;
+    private final ObligationContext<P> stated;
+    private final ObligationDecisions before;
 
-    InvariantStrengthening(ProofContext<P> stated, Decisions before) {
+    InvariantStrengthening(ObligationContext<P> stated, ObligationDecisions before) {
         this.stated = stated;
         this.before = before;
     }
 
     /** Whether an obligation is false, and an invariant may change that. None helps where only the prover fails. */
-    static boolean mayHelp(Decisions decisions) {
+    static boolean mayHelp(ObligationDecisions decisions) {
         return decisions.byObligation().entrySet().stream()
                 .anyMatch(each -> each.getKey().restsOnInvariants()
                         && each.getValue().outcome().orElse(null) instanceof Outcome.Refuted);
@@ -55,20 +55,21 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
      * Searches invariants, and proves them. A search from saved lemmas comes first. If it leaves something open, the
      * search without them follows, so that no file loses a proof.
      */
-    DecidedSystem<P> searched(SavedLemmas<P> saved) {
+    SystemProofs<P> searched(SavedLemmas<P> saved) {
         if (!stated.scheduler.isCancelled()) {
             stated.progress.inferring();
         }
-        Optional<DecidedSystem<P>> extended = saved.extended(this);
-        if (extended.filter(DecidedSystem::isAllProved).isPresent()) {
+        Optional<SystemProofs<P>> extended = saved.extended(this);
+        if (extended.filter(SystemProofs::isAllProved).isPresent()) {
             return extended.get();
         }
-        DecidedSystem<P> anew = searchedFrom(List.of(), stated.system, before);
+        SystemProofs<P> anew = searchedFrom(List.of(), stated.system, before);
         return extended.filter(it -> anew.unproved().containsAll(it.unproved())).orElse(anew);
     }
 
     /** Searches the invariants that a system lacks which has the known ones, and these decisions. */
-    DecidedSystem<P> searchedFrom(List<InvariantSearch.Invariant> known, RoundSystem system, Decisions decided) {
+    SystemProofs<P> searchedFrom(
+            List<InvariantSearch.Invariant> known, RoundSystem system, ObligationDecisions decided) {
         Prover prover = stated.scheduler.prover(stated.options.proving());
         double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
         long effort = (long) (share * InvariantSearch.EFFORT);
@@ -97,9 +98,9 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /** Checks and proves lemmas, wherever they come from. */
-    DecidedSystem<P> proved(InferredLemmas lemmas, Optional<InvariantSearch.FirstOpenGoal> open, List<String> notes) {
+    SystemProofs<P> proved(InferredLemmas lemmas, Optional<InvariantSearch.FirstOpenGoal> open, List<String> notes) {
         if (lemmas.isEmpty() || stated.scheduler.isCancelled()) {
-            return new DecidedSystem<>(stated, before, open, notes);
+            return new SystemProofs<>(stated, before, open, notes);
         }
         Optional<String> fault = malformed(lemmas)
                 .map(name -> '"' + name + "\" is no new claim about a state")
@@ -109,13 +110,14 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         if (fault.isPresent()) {
             return rejected(fault.get());
         }
-        ProofContext<P> stronger = stated.with(lemmas);
-        Decisions decided = stronger.proofs(stronger.prover).decide(Set.of());
+        ObligationContext<P> stronger = stated.with(lemmas);
+        ObligationDecisions decided = stronger.proofs(stronger.prover).decide(Set.of());
         Set<String> wereProved = before.byObligation().values().stream()
-                .filter(Decision::isProved)
+                .filter(ObligationDecision::isProved)
                 .map(each -> each.report().name())
                 .collect(Collectors.toSet());
-        for (Map.Entry<ProofObligation, Decision> each : decided.byObligation().entrySet()) {
+        for (Map.Entry<ProofObligation, ObligationDecision> each :
+                decided.byObligation().entrySet()) {
             if (!each.getValue().isProved()
                     && (stronger.isInferred(each.getKey())
                             || wereProved.contains(each.getKey().name()))) {
@@ -125,8 +127,8 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
         stronger.tellAll(decided);
         return decided.areProved()
-                ? new DecidedSystem<>(stronger, decided)
-                : new DecidedSystem<>(stronger, decided, open, notes);
+                ? new SystemProofs<>(stronger, decided)
+                : new SystemProofs<>(stronger, decided, open, notes);
     }
 
     /** Induction is unsound for a formula about heard-of sets or the next state, as these change their meaning. */
@@ -154,7 +156,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /** The names that no lemma may have: obligations, runs and the proofs of parts refer to a claim by its name. */
-    static Set<String> taken(ProofContext<?> stated) {
+    static Set<String> taken(ObligationContext<?> stated) {
         Set<String> taken = FoundNames.taken(stated.system);
         ClaimStatusTable.of(stated.protocol.spec()).entries().forEach(it -> taken.add(it.name()));
         stated.system.settled().forEach(part -> taken.addAll(part.claims()));
@@ -162,11 +164,11 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         return taken;
     }
 
-    private DecidedSystem<P> rejected(String why) {
+    private SystemProofs<P> rejected(String why) {
         return unchanged("what was inferred is not used: " + why);
     }
 
-    private DecidedSystem<P> unchanged(String note) {
-        return new DecidedSystem<>(stated, before, Optional.empty(), List.of(note));
+    private SystemProofs<P> unchanged(String note) {
+        return new SystemProofs<>(stated, before, Optional.empty(), List.of(note));
     }
 }

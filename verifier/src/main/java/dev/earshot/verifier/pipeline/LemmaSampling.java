@@ -12,7 +12,7 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
@@ -34,7 +34,8 @@ final class LemmaSampling {
     private LemmaSampling() {}
 
     /** The names of the invariants that are false in an executed state. */
-    static <P extends RoundProcess<?, ?>> Set<String> broken(ProofContext<P> context, List<GuidedClaim> invariants) {
+    static <P extends RoundProcess<?, ?>> Set<String> broken(
+            ObligationContext<P> context, List<GuidedClaim> invariants) {
         Set<String> broken = new LinkedHashSet<>();
         for (int n : context.session.groups().allowed().stream().limit(GROUPS).toList()) {
             List<Protocol<P>> allowed = context.instances.among(n);

@@ -6,7 +6,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.liveness.LivenessCheck;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.GoodRoundChain;
@@ -18,14 +18,14 @@ import org.jspecify.annotations.NullMarked;
 /** A task for each proved termination claim. They start when all verdicts are final, so they change none. */
 @NullMarked
 final class LivenessTasks {
-    private final ProofContext<?> context;
+    private final ObligationContext<?> context;
     private final RoundSystem system;
     private final List<ClosingRule> rules;
     private final LivenessCheck check;
     private final boolean hasInferredGoals;
 
     /** Tasks for the system of the context, with the lemmas that were inferred. They have not begun. */
-    LivenessTasks(ProofContext<?> context, List<ClosingRule> rules) {
+    LivenessTasks(ObligationContext<?> context, List<ClosingRule> rules) {
         this.context = context;
         this.system = context.system;
         this.rules = rules;

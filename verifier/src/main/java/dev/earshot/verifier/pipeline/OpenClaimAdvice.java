@@ -15,8 +15,8 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.InvariantSuggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decisions;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
@@ -47,7 +47,7 @@ final class OpenClaimAdvice {
 
     /** Advice on these verdicts, which follow from the decisions. Nothing is tried until it is asked for. */
     <P extends RoundProcess<?, ?>> OpenClaimAdvice(
-            List<ClaimReport> claims, ProofContext<P> context, Decisions decisions) {
+            List<ClaimReport> claims, ObligationContext<P> context, ObligationDecisions decisions) {
         Map<ProofObligation, Outcome> outcomes = decisions.openOutcomes();
         Protocol<P> protocol = context.protocol;
         Session session = context.session;

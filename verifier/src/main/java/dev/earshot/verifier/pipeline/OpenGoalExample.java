@@ -13,8 +13,8 @@ import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.inference.search.InvariantSuggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.session.Session;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +30,7 @@ final class OpenGoalExample {
 
     /** The claim with the search's step and the advice on that; empty unless the real code reproduces it. */
     static <P extends RoundProcess<?, ?>> Optional<ClaimReport> of(
-            ProofContext<P> context, InvariantSearch.FirstOpenGoal open, ClaimReport claim) {
+            ObligationContext<P> context, InvariantSearch.FirstOpenGoal open, ClaimReport claim) {
         ProofObligation goal = open.obligation();
         if (!claim.name().equals(open.claim())
                 || !(claim.verdict() instanceof Verdict.NotInductive)

@@ -12,7 +12,7 @@ import dev.earshot.verifier.store.TaskResultCache;
 import java.util.List;
 import java.util.Set;
 
-/** The service behind every verifier. It runs a {@link Verification}. */
+/** The service behind every verifier. It runs a {@link VerificationPipeline}. */
 public final class PipelineBackend implements VerificationBackend {
     /** For the service loader. */
     public PipelineBackend() {}
@@ -24,7 +24,7 @@ public final class PipelineBackend implements VerificationBackend {
             VerificationBackend.Setup setup,
             VerificationScheduler scheduler) {
         try {
-            return new Verification<>(protocol, claims, setup, scheduler).run();
+            return new VerificationPipeline<>(protocol, claims, setup, scheduler).run();
         } finally {
             TranslationCache.withdraw(protocol);
         }
@@ -33,7 +33,7 @@ public final class PipelineBackend implements VerificationBackend {
     @Override
     public List<String> validate(
             Protocol<?> protocol, Reading reading, VerificationBackend.Setup setup, VerificationScheduler scheduler) {
-        TaskResultCache results = Verification.results(setup, scheduler);
+        TaskResultCache results = VerificationPipeline.results(setup, scheduler);
         return ReadingValidation.gaps(new ReadProtocol<>(protocol, reading, setup, results, scheduler));
     }
 }

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 final class ProofAttempt<P extends RoundProcess<?, ?>> {
-    private final DecidedSystem<P> firstProofs;
+    private final SystemProofs<P> firstProofs;
     private final FirstExploration<P> exploration;
     private final SavedLemmas<P> lemmaFile;
-    private DecidedSystem<P> proofs;
+    private SystemProofs<P> proofs;
     private Optional<OpenClaimAdvice> earlyAdvice = Optional.empty();
     private List<String> notes = List.of();
     private boolean isSettled;
 
-    ProofAttempt(DecidedSystem<P> firstProofs, FirstExploration<P> exploration, SavedLemmas<P> lemmaFile) {
+    ProofAttempt(SystemProofs<P> firstProofs, FirstExploration<P> exploration, SavedLemmas<P> lemmaFile) {
         this.firstProofs = firstProofs;
         this.exploration = exploration;
         this.lemmaFile = lemmaFile;
@@ -29,16 +29,16 @@ final class ProofAttempt<P extends RoundProcess<?, ?>> {
     }
 
     /** The proofs before inference. */
-    DecidedSystem<P> firstProofs() {
+    SystemProofs<P> firstProofs() {
         return firstProofs;
     }
 
     /** The proofs that the report is to have. */
-    DecidedSystem<P> proofs() {
+    SystemProofs<P> proofs() {
         return proofs;
     }
 
-    void use(DecidedSystem<P> better) {
+    void use(SystemProofs<P> better) {
         proofs = better;
     }
 

@@ -6,7 +6,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.composition.ComposedSystem;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.routine.AuxiliaryInvariants;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -64,8 +64,8 @@ record ProofModel<P extends RoundProcess<?, ?>>(
     }
 
     /** Generates the obligations of the system. */
-    ProofContext<P> withObligations() {
-        return new ProofContext<>(
+    ObligationContext<P> withObligations() {
+        return new ObligationContext<>(
                 subject.protocol(),
                 subject.asRead(),
                 system,

@@ -5,9 +5,9 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.runs.RunSearches;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +29,13 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final SavedLemmas<P> lemmaFile;
 
     /** The stated claims, with the lemmas that the store has if those have proved exactly this input before. */
-    private final ProofContext<P> context;
+    private final ObligationContext<P> context;
 
     /** Generates the obligations, and reads the lemma file. */
     ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
         VerificationBackend.Setup setup = model.subject().setup();
         boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
-        ProofContext<P> stated = model.withObligations();
+        ObligationContext<P> stated = model.withObligations();
         this.checks = checks;
         this.lemmaFile = new SavedLemmas<>(
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
@@ -77,18 +77,18 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         Speculation.Result result = speculation.prove(() -> checks.startOnObligations(context));
         if (result instanceof Speculation.AllProved proved) {
             ProofAttempt<P> attempt = new ProofAttempt<>(
-                    new DecidedSystem<>(context, proved.decisions()), speculation.exploration(), lemmaFile);
+                    new SystemProofs<>(context, proved.decisions()), speculation.exploration(), lemmaFile);
             attempt.settle();
             return attempt;
         }
-        Decisions decisions =
+        ObligationDecisions decisions =
                 decideWithCheapSearches(result, speculation.exploration().await());
-        return new ProofAttempt<>(new DecidedSystem<>(context, decisions), speculation.exploration(), lemmaFile);
+        return new ProofAttempt<>(new SystemProofs<>(context, decisions), speculation.exploration(), lemmaFile);
     }
 
-    private Decisions decideWithCheapSearches(Speculation.Result result, RunSearches<P> runs) {
+    private ObligationDecisions decideWithCheapSearches(Speculation.Result result, RunSearches<P> runs) {
         ObligationProver prover;
-        Decisions decisions;
+        ObligationDecisions decisions;
         if (result instanceof Speculation.SomeOpen open) {
             // a claim that resists its proof is often false in a large group; the decisions assumed that it is not
             runs.beforeLongProofs();
@@ -105,7 +105,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     }
 
     /** Looks for runs against the claims that small groups put in doubt, and tries the proofs that are still of use. */
-    private Decisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
+    private ObligationDecisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
         Map<ProofObligation, Integer> refuted = prover.refuted();
         if (mayInfer() && refuted.keySet().stream().anyMatch(ProofObligation::restsOnInvariants)) {
             runs.expectInference();
@@ -134,7 +134,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
                 || context.scheduler.isCancelled()) {
             return;
         }
-        Decisions decisions = attempt.firstProofs().decisions();
+        ObligationDecisions decisions = attempt.firstProofs().decisions();
         List<ClaimReport> claims = new VerdictDerivation(context, decisions, Map.of(), Set.of(), false).claims();
         OpenClaimAdvice advice = new OpenClaimAdvice(claims, context, decisions);
         attempt.keep(advice);

@@ -8,8 +8,8 @@ import dev.earshot.verifier.crosscheck.ProvedClaims;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decisions;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.BranchReachabilityNotes;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -34,9 +34,9 @@ record ProvisionalVerdicts(
         List<ClaimReport> claims, ProvedClaims proved, Predicate<String> excludesRuns, ReportNotes notes) {
     /** Derives the verdicts, and starts each cross-check as soon as it is known what that has to try. */
     static <P extends RoundProcess<?, ?>> ProvisionalVerdicts of(ProofAttempt<P> attempt, CrossCheckRunner checks) {
-        DecidedSystem<P> proofs = attempt.proofs();
-        ProofContext<P> context = proofs.context();
-        Decisions decisions = proofs.decisions();
+        SystemProofs<P> proofs = attempt.proofs();
+        ObligationContext<P> context = proofs.context();
+        ObligationDecisions decisions = proofs.decisions();
 
         checks.startOnObligations(context);
         ProvedClaims.all(context.system, decisions).ifPresent(all -> checks.startOnProofs(context, all));
@@ -65,8 +65,8 @@ record ProvisionalVerdicts(
     }
 
     /** Queues the search for branches that cannot be taken. Those of a sequence are told with its parts. */
-    private static Optional<BranchReachabilityNotes> branchNotes(DecidedSystem<?> proofs) {
-        ProofContext<?> context = proofs.context();
+    private static Optional<BranchReachabilityNotes> branchNotes(SystemProofs<?> proofs) {
+        ObligationContext<?> context = proofs.context();
         boolean isWanted = context.system.settled().isEmpty()
                 && proofs.isAllProved()
                 && !context.obligations.isEmpty()
@@ -78,7 +78,7 @@ record ProvisionalVerdicts(
     }
 
     /** By assumption that the enforced condition is not proved to imply, a run that shows that it does not. */
-    private static Map<String, Trace> unenforcedAssumptions(DecidedSystem<?> proofs, RunSearches<?> runs) {
+    private static Map<String, Trace> unenforcedAssumptions(SystemProofs<?> proofs, RunSearches<?> runs) {
         Set<String> unproved = proofs.decisions().failed(proofs.context().options).keySet().stream()
                 .filter(obligation -> obligation.kind() == Obligation.Kind.ENFORCED)
                 .map(ProofObligation::claim)

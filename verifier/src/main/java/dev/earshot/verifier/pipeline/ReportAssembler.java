@@ -103,7 +103,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
             CheckResults checks,
             FinalVerdicts verdicts) {
         RoundSystem system = model.system();
-        DecidedSystem<P> proofs = attempt.proofs();
+        SystemProofs<P> proofs = attempt.proofs();
         int stopped = scheduler.stoppedByClock();
         boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
         ReportNotes notes = ReportNotes.of(model.composition().notes())
@@ -153,7 +153,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         return notes;
     }
 
-    private Optional<InferenceSummary> inferred(DecidedSystem<P> proofs, RoundSystem stated) {
+    private Optional<InferenceSummary> inferred(SystemProofs<P> proofs, RoundSystem stated) {
         InferredLemmas lemmas = proofs.context().lemmas;
         Optional<String> open = proofs.openGoal().map(goal -> goal.claim());
         return lemmas.isEmpty() && open.isEmpty()

@@ -5,11 +5,11 @@ import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decisions;
 import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofContext;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.io.IOException;
@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 final class SavedLemmas<P extends RoundProcess<?, ?>> {
     private static final int QUOTED_CHARS = 160;
 
-    private final ProofContext<P> stated;
-    private final Optional<LemmaFolder> folder;
+    private final ObligationContext<P> stated;
+    private final Optional<LemmaDirectory> folder;
     private final List<String> problems = new ArrayList<>();
     private final List<InvariantSearch.Invariant> invariants = new ArrayList<>();
     private List<InvariantSearch.GoodRoundLemma> steps = List.of();
     private String text = "";
 
     /** @param whole the system with the claims that are not asked for, too */
-    SavedLemmas(ProofContext<P> stated, RoundSystem whole, Optional<LemmaFolder> folder) {
+    SavedLemmas(ObligationContext<P> stated, RoundSystem whole, Optional<LemmaDirectory> folder) {
         this.stated = stated;
         this.folder = folder;
         try {
@@ -63,28 +63,28 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     }
 
     /** The decisions, if the lemmas that no run breaks prove everything. */
-    Optional<DecidedSystem<P>> provingAll(Runnable crossChecks) {
+    Optional<SystemProofs<P>> provingAll(Runnable crossChecks) {
         return guarded(() -> {
             Set<String> broken = LemmaSampling.broken(stated, lemmas(steps).claims());
             invariants.removeIf(it -> broken.contains(it.claim().name()));
-            ProofContext<P> stronger = stated.with(lemmas(steps));
+            ObligationContext<P> stronger = stated.with(lemmas(steps));
             return stronger.trial()
                     .attempt(crossChecks, stronger::tellAll)
-                    .filter(Decisions::areProved)
-                    .map(decided -> new DecidedSystem<>(stronger, decided));
+                    .filter(ObligationDecisions::areProved)
+                    .map(decided -> new SystemProofs<>(stronger, decided));
         });
     }
 
     /** Drops invariants until the rest is inductive, and lets a search go on from there. */
-    Optional<DecidedSystem<P>> extended(InvariantStrengthening<P> strengthening) {
+    Optional<SystemProofs<P>> extended(InvariantStrengthening<P> strengthening) {
         return guarded(() -> {
             while (!invariants.isEmpty() && !stated.scheduler.isCancelled()) {
-                ProofContext<P> stronger = stated.with(lemmas(List.of()));
+                ObligationContext<P> stronger = stated.with(lemmas(List.of()));
                 ObligationProver proofs = stronger.trial();
                 if (drop(proofs.refuted().keySet().stream())) {
                     continue;
                 }
-                Decisions decided = proofs.decide(Set.of());
+                ObligationDecisions decided = proofs.decide(Set.of());
                 if (!drop(decided.failed(stated.options).keySet().stream())) {
                     return Optional.of(strengthening.searchedFrom(invariants, stronger.system, decided));
                 }
@@ -120,7 +120,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
      *
      * @param isFinal whether all claims were asked for, and the checks have ended without a doubt
      */
-    List<String> close(DecidedSystem<P> proofs, boolean isFinal) {
+    List<String> close(SystemProofs<P> proofs, boolean isFinal) {
         if (folder.isEmpty()) {
             return List.of();
         }

@@ -11,7 +11,7 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -34,7 +34,7 @@ final class SpecificationNotes {
      *
      * @param broken the claims that a run breaks
      */
-    static List<String> of(RoundSystem system, Decisions decisions, Set<String> broken) {
+    static List<String> of(RoundSystem system, ObligationDecisions decisions, Set<String> broken) {
         return decisions.byObligation().isEmpty()
                 ? List.of()
                 : Stream.of(
@@ -84,7 +84,7 @@ final class SpecificationNotes {
     }
 
     /** Assumptions and conditions that are known to be possible in larger groups only. */
-    private static List<String> weaknesses(Decisions decisions) {
+    private static List<String> weaknesses(ObligationDecisions decisions) {
         List<String> notes = new ArrayList<>();
         decisions
                 .byObligation()

@@ -2,9 +2,9 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.pipeline.FirstExploration.ProofState;
-import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.smt.Prover;
 import java.util.Optional;
 
@@ -24,10 +24,10 @@ final class Speculation<P extends RoundProcess<?, ?>> {
     sealed interface Result {}
 
     /** Every obligation is proved. The exploration may still be running. */
-    record AllProved(Decisions decisions) implements Result {}
+    record AllProved(ObligationDecisions decisions) implements Result {}
 
     /** Every obligation was tried, and no small group refutes one, but some have no proof. */
-    record SomeOpen(Decisions decisions, ObligationProver prover) implements Result {}
+    record SomeOpen(ObligationDecisions decisions, ObligationProver prover) implements Result {}
 
     /**
      * The obligations are still to be decided: a small group or a run refutes one, or the check is a quick one.
@@ -36,12 +36,12 @@ final class Speculation<P extends RoundProcess<?, ?>> {
      */
     record Undecided(ObligationProver prover) implements Result {}
 
-    private final ProofContext<P> context;
+    private final ObligationContext<P> context;
     private final Prover solver;
     private final ObligationProver prover;
     private final FirstExploration<P> exploration;
 
-    Speculation(ProofContext<P> context) {
+    Speculation(ObligationContext<P> context) {
         this.context = context;
         this.solver = context.scheduler.prover(context.options.proving());
         this.prover = context.proofs(solver);
@@ -59,8 +59,8 @@ final class Speculation<P extends RoundProcess<?, ?>> {
      * @param startChecks queues tasks for the threads that the proofs leave idle; it may be run twice
      */
     Result prove(Runnable startChecks) {
-        Optional<Decisions> decisions = context.options.quick() ? Optional.empty() : attempt(startChecks);
-        if (decisions.filter(Decisions::areProved).isPresent()) {
+        Optional<ObligationDecisions> decisions = context.options.quick() ? Optional.empty() : attempt(startChecks);
+        if (decisions.filter(ObligationDecisions::areProved).isPresent()) {
             exploration.proofsAre(ProofState.PROVED);
             return new AllProved(decisions.get());
         }
@@ -74,7 +74,7 @@ final class Speculation<P extends RoundProcess<?, ?>> {
         return decisions.isPresent() ? new SomeOpen(decisions.get(), prover) : new Undecided(prover);
     }
 
-    private Optional<Decisions> attempt(Runnable startChecks) {
+    private Optional<ObligationDecisions> attempt(Runnable startChecks) {
         solver.beforeLongAttempts(exploration::sampleBeforeLongProofs);
         exploration.startAfterHeadStart();
         return prover.attempt(

@@ -12,10 +12,10 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.VerdictScopeBuilder;
-import dev.earshot.verifier.proof.Decision;
-import dev.earshot.verifier.proof.Decisions;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecision;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofContext;
 import dev.earshot.verifier.scope.VerdictScope;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -57,7 +57,7 @@ final class VerdictDerivation {
     private final RoundSystem system;
     private final VerdictScopeBuilder scopes;
     private final String className;
-    private final Map<ProofObligation, Decision> decided;
+    private final Map<ProofObligation, ObligationDecision> decided;
     private final Map<String, Trace> executions;
     private final Set<String> unreached;
     private final Culprits culprits;
@@ -70,8 +70,8 @@ final class VerdictDerivation {
      * @param isSearchedFully whether the searches for runs that reach a claim had their whole budget
      */
     VerdictDerivation(
-            ProofContext<?> context,
-            Decisions decisions,
+            ObligationContext<?> context,
+            ObligationDecisions decisions,
             Map<String, Trace> executions,
             Set<String> unreached,
             boolean isSearchedFully) {
@@ -81,18 +81,18 @@ final class VerdictDerivation {
         Obligations.settled(system)
                 .forEach((obligation, part) -> this.decided.put(
                         obligation,
-                        new Decision(
+                        new ObligationDecision(
                                 new ObligationReport(
                                         obligation.name() + ", by the proof of " + part,
                                         ApiTypeFactory.place(className, obligation.where()),
-                                        Decision.proved(system),
+                                        ObligationDecision.proved(system),
                                         0,
                                         Duration.ZERO,
                                         false),
                                 obligation.alternatives().stream().findFirst(),
                                 Optional.empty(),
                                 false,
-                                Decision.InSmallGroups.NOT_APPLICABLE)));
+                                ObligationDecision.InSmallGroups.NOT_APPLICABLE)));
         this.scopes = new VerdictScopeBuilder(context.protocol, system, List.copyOf(this.decided.keySet()));
         this.executions = executions;
         this.unreached = unreached;
@@ -151,7 +151,7 @@ final class VerdictDerivation {
 
     /** Whether it is known to be false, or all was tried to prove it. */
     private boolean isFailed(ProofObligation obligation) {
-        Decision decision = decision(obligation);
+        ObligationDecision decision = decision(obligation);
         return !decision.isProved() && !decision.isPassedOver();
     }
 
@@ -351,7 +351,7 @@ final class VerdictDerivation {
         return verdict instanceof Verdict.NotInductive ? 2 : 3;
     }
 
-    private Decision decision(ProofObligation obligation) {
+    private ObligationDecision decision(ProofObligation obligation) {
         return Objects.requireNonNull(decided.get(obligation));
     }
 }

@@ -2,7 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.StoredRun;
@@ -25,13 +25,13 @@ import java.util.stream.Collectors;
  * @param <P> the processes
  */
 final class WitnessSearches<P extends RoundProcess<?, ?>> {
-    private final ProofContext<P> context;
+    private final ObligationContext<P> context;
     private final boolean isThorough;
     private final Map<String, Future<Optional<Trace>>> reaching = new LinkedHashMap<>();
     private final Map<String, Future<Optional<Trace>>> starting = new LinkedHashMap<>();
 
     /** Queues the searches. */
-    WitnessSearches(DecidedSystem<P> proofs) {
+    WitnessSearches(SystemProofs<P> proofs) {
         this.context = proofs.context();
         this.isThorough = proofs.isAllProved();
         for (GuidedClaim claim : context.system.claims()) {
@@ -57,7 +57,7 @@ final class WitnessSearches<P extends RoundProcess<?, ?>> {
                                 StoredRun.class, () -> List.of(context.ofRuns(context.system, claim), isThorough)),
                         context.instances.loader()::load,
                         () -> search.apply(context.searches(
-                                ProofContext.only(context.system, claim), () -> false, (name, run) -> {}))));
+                                ObligationContext.only(context.system, claim), () -> false, (name, run) -> {}))));
     }
 
     /** By {@code reachable} claim, a run that reaches it. Waits for these searches. */

@@ -16,11 +16,11 @@ import java.util.concurrent.Future;
  */
 final class LongAttemptBudget {
 
-    private final List<Future<Map<ProofObligation, Decision>>> earlier;
+    private final List<Future<Map<ProofObligation, ObligationDecision>>> earlier;
     private int requests;
 
     /** What these tasks leave. They must have begun before it is asked. */
-    LongAttemptBudget(List<Future<Map<ProofObligation, Decision>>> earlier) {
+    LongAttemptBudget(List<Future<Map<ProofObligation, ObligationDecision>>> earlier) {
         this.earlier = List.copyOf(earlier);
     }
 

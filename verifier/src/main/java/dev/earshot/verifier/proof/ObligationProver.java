@@ -13,8 +13,8 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decision.InSmallGroups;
-import dev.earshot.verifier.session.BoundedCheck;
+import dev.earshot.verifier.proof.ObligationDecision.InSmallGroups;
+import dev.earshot.verifier.session.BoundedObligationCheck;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Session;
@@ -48,7 +48,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks that decide obligations. After the {@link BoundedCheck} each has a proof for all n, an executed counterexample
+ * The tasks that decide obligations. After the {@link BoundedObligationCheck} each has a proof for all n, an executed counterexample
  * to induction, or neither.
  */
 public final class ObligationProver {
@@ -63,7 +63,7 @@ public final class ObligationProver {
     private final String className;
     private final BiConsumer<ProofObligation, ObligationReport> told;
     private final Remainder remainder;
-    private final BoundedCheck boundedCheck;
+    private final BoundedObligationCheck boundedCheck;
     private final Memo<Map.Entry<ProofObligation, Patience>, TaskResultCache.Entry<TaskResultCache.Proof>> entries;
 
     /** The obligations whose decision lacks the search of small groups, so that it is neither final nor stored. */
@@ -98,13 +98,13 @@ public final class ObligationProver {
         this.options = options;
         this.results = results;
         this.scheduler = scheduler;
-        this.proved = Decision.proved(session.model());
+        this.proved = ObligationDecision.proved(session.model());
         this.counterexamples = counterexamples;
         this.culprits = culprits;
         this.className = className;
         this.told = told;
         this.remainder = new Remainder(session, scheduler.workers());
-        this.boundedCheck = new BoundedCheck(
+        this.boundedCheck = new BoundedObligationCheck(
                 prover, scheduler, obligations, session.groups().least());
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }
@@ -125,16 +125,16 @@ public final class ObligationProver {
      * @param whenQueued runs once no further proof is needed
      * @param ifProved is given the decisions if all are proved, before the last small groups are searched
      */
-    public Optional<Decisions> attempt(Runnable whenQueued, Consumer<Decisions> ifProved) {
+    public Optional<ObligationDecisions> attempt(Runnable whenQueued, Consumer<ObligationDecisions> ifProved) {
         Set<ProofObligation> fresh = obligations.stream()
                 .filter(each -> stored(each, Patience.WHOLE).isEmpty())
                 .collect(Collectors.toSet());
         if (!boundedCheck.passes(fresh::contains)) {
             return Optional.empty();
         }
-        Map<ProofObligation, Decision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
-        if (decided.values().stream().allMatch(Decision::isProved)) {
-            ifProved.accept(new Decisions(decided));
+        Map<ProofObligation, ObligationDecision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
+        if (decided.values().stream().allMatch(ObligationDecision::isProved)) {
+            ifProved.accept(new ObligationDecisions(decided));
         }
         if (!boundedCheck.refuted(fresh::contains).isEmpty()) {
             return Optional.empty();
@@ -147,16 +147,16 @@ public final class ObligationProver {
                             .toNanos();
             decided.put(obligation, prove(obligation, patience, new LongAttemptBudget(List.of()), true, start));
         });
-        return Optional.of(new Decisions(decided));
+        return Optional.of(new ObligationDecisions(decided));
     }
 
     /** Decides the obligations, and passes over those that these refuted claims make needless. */
-    public Decisions decide(Set<String> broken) {
+    public ObligationDecisions decide(Set<String> broken) {
         Map<ProofObligation, Integer> refuted = refuted();
         boolean isShaken = obligations.stream()
                 .filter(ProofObligation::isFoundation)
                 .anyMatch(each -> broken.contains(each.claim()) || refuted.containsKey(each));
-        return new Decisions(
+        return new ObligationDecisions(
                 decide(isShaken ? Patience.LITTLE : Patience.WHOLE, each -> needless(each, broken), () -> {}));
     }
 
@@ -173,10 +173,10 @@ public final class ObligationProver {
                 .map(claim -> "no proof was attempted, since it rests on \"" + claim.name() + "\", which a run breaks");
     }
 
-    private Map<ProofObligation, Decision> decide(
+    private Map<ProofObligation, ObligationDecision> decide(
             Patience patience, Function<ProofObligation, Optional<String>> needless, Runnable whenQueued) {
-        List<Future<Map<ProofObligation, Decision>>> tasks = new ArrayList<>();
-        List<Future<Map<ProofObligation, Decision>>> foundations = new ArrayList<>();
+        List<Future<Map<ProofObligation, ObligationDecision>>> tasks = new ArrayList<>();
+        List<Future<Map<ProofObligation, ObligationDecision>>> foundations = new ArrayList<>();
         obligations.stream()
                 .collect(Collectors.groupingBy(ObligationProver::budgetOf, LinkedHashMap::new, Collectors.toList()))
                 .values()
@@ -186,7 +186,7 @@ public final class ObligationProver {
                         .thenComparingInt(sharing -> -sharing.size()))
                 .forEach(sharing -> {
                     LongAttemptBudget budget = new LongAttemptBudget(foundations);
-                    Future<Map<ProofObligation, Decision>> task = scheduler.first(
+                    Future<Map<ProofObligation, ObligationDecision>> task = scheduler.first(
                             budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, needless));
                     tasks.add(task);
                     if (isFoundation(sharing)) {
@@ -194,7 +194,7 @@ public final class ObligationProver {
                     }
                 });
         whenQueued.run();
-        Map<ProofObligation, Decision> decided = new LinkedHashMap<>();
+        Map<ProofObligation, ObligationDecision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
         tasks.forEach(task -> decided.putAll(Workers.result(task)));
         return decided;
@@ -210,15 +210,15 @@ public final class ObligationProver {
     }
 
     /** Decides obligations that share a budget. One that stays open has used it up: the claim cannot be proved. */
-    private Map<ProofObligation, Decision> inTurn(
+    private Map<ProofObligation, ObligationDecision> inTurn(
             List<ProofObligation> sharing,
             Patience patience,
             LongAttemptBudget budget,
             Function<ProofObligation, Optional<String>> needless) {
-        Map<ProofObligation, Decision> decided = new HashMap<>();
+        Map<ProofObligation, ObligationDecision> decided = new HashMap<>();
         Patience left = patience;
         for (ProofObligation obligation : sharing) {
-            Decision decision = decide(obligation, left, budget, needless.apply(obligation));
+            ObligationDecision decision = decide(obligation, left, budget, needless.apply(obligation));
             if (decision.report().verdict() instanceof Verdict.Unknown unknown
                     && !unknown.leaf().isEmpty()) {
                 left = Patience.GLANCE;
@@ -231,12 +231,13 @@ public final class ObligationProver {
         return decided;
     }
 
-    private Decision decide(
+    private ObligationDecision decide(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, Optional<String> needless) {
         long start = System.nanoTime() - boundedCheck.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
-            return new Decision(report, Optional.empty(), Optional.empty(), false, InSmallGroups.NOT_APPLICABLE);
+            return new ObligationDecision(
+                    report, Optional.empty(), Optional.empty(), false, InSmallGroups.NOT_APPLICABLE);
         }
         if (needless.isPresent()) {
             return passOver(obligation, needless.get(), true, start);
@@ -246,7 +247,7 @@ public final class ObligationProver {
         Optional<TaskResultCache.Proof> proof =
                 isPure ? stored(obligation, options.quick() ? Patience.WHOLE : patience) : Optional.empty();
         if (proof.isPresent() && (!proof.get().isLong() || budget.grants(obligation))) {
-            return new Decision(
+            return new ObligationDecision(
                     report(obligation, proved, proof.get().effort(), start, true),
                     Optional.of(obligation.alternatives().get(proof.get().alternative())),
                     Optional.empty(),
@@ -257,7 +258,7 @@ public final class ObligationProver {
         if (unchecked.isPresent()) {
             provisional.put(obligation, patience);
             Outcome outcome = unchecked.get();
-            return new Decision(
+            return new ObligationDecision(
                     report(obligation, verdictIfPossible(obligation, outcome), outcome.effort(), start, false),
                     Optional.of(obligation.alternatives().get(0)),
                     Optional.of(outcome),
@@ -291,13 +292,13 @@ public final class ObligationProver {
     }
 
     /** Tries no proof, and shows a small counterexample if there is one. */
-    private Decision passOver(ProofObligation obligation, String why, boolean isNeedless, long start) {
+    private ObligationDecision passOver(ProofObligation obligation, String why, boolean isNeedless, long start) {
         Optional<SmallGroups> small = boundedCheck.small(obligation);
         Optional<Outcome.Refuted> refuted = small.flatMap(SmallGroups::refuted);
         Verdict verdict = refuted.map(found -> executed(obligation, found.structure()))
                 .orElseGet(() -> new Verdict.Unknown(
                         why, small.flatMap(SmallGroups::held).map(ObligationProver::held), ""));
-        return new Decision(
+        return new ObligationDecision(
                 report(obligation, verdict, small.map(SmallGroups::effort).orElse(0L), start, false),
                 Optional.empty(),
                 refuted.map(found -> found),
@@ -305,7 +306,7 @@ public final class ObligationProver {
                 inSmallGroups(small));
     }
 
-    private Decision prove(
+    private ObligationDecision prove(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, boolean isPure, long start) {
         Optional<SmallGroups> small = boundedCheck.small(obligation);
         Optional<TaskResultCache.Entry<Unproved>> attempts = small.filter(
@@ -356,7 +357,7 @@ public final class ObligationProver {
             attempts.filter(TaskResultCache.Entry::isStored)
                     .ifPresent(it -> it.keep(new Unproved(open, text(obligation), budget.grants(obligation))));
         }
-        return new Decision(
+        return new ObligationDecision(
                 report(obligation, verdict, effort, start, before.isPresent()),
                 Optional.ofNullable(shown),
                 Optional.ofNullable(outcome),

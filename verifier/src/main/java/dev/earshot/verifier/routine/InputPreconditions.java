@@ -1,7 +1,7 @@
 package dev.earshot.verifier.routine;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.OverflowFreeFields;
+import dev.earshot.verifier.bytecode.FieldsUnaffectedByInitOverflow;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -43,8 +43,9 @@ final class InputPreconditions {
                 || initial.defined().stream().noneMatch(each -> isRelaxed(each, inputs))) {
             return system;
         }
-        Set<Function> exact =
-                OverflowFreeFields.of(protocol).stream().map(Tense.INITIAL::of).collect(Collectors.toSet());
+        Set<Function> exact = FieldsUnaffectedByInitOverflow.of(protocol).stream()
+                .map(Tense.INITIAL::of)
+                .collect(Collectors.toSet());
         Term given = Terms.and(reliable(system, exact).stream()
                 .map(conjunct -> overInputs(system, conjunct))
                 .toList());

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** The goals, bounds and budgets of the rows of {@link ScheduledRunSearch#TABLE}. For one thread at a time. */
+/** The goals, bounds and budgets of the rows of {@link RunSearchPlanEntry#TABLE}. For one thread at a time. */
 final class RunSearchQueries {
     /** The state budget of the first exploration, as a multiple of {@link Options#states}; these states need no clocks. */
     private static final long FIRST = 20;

@@ -9,7 +9,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.runs.ScheduledRunSearch.Stage;
+import dev.earshot.verifier.runs.RunSearchPlanEntry.Stage;
 import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.GoodRoundChain;
@@ -168,7 +168,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     }
 
     private void run(Stage stage, BooleanSupplier needless) {
-        for (ScheduledRunSearch row : ScheduledRunSearch.TABLE) {
+        for (RunSearchPlanEntry row : RunSearchPlanEntry.TABLE) {
             if (row.stage() == stage && !needless.getAsBoolean()) {
                 RunSearchEngine engine = switch (row.engine()) {
                     case EXPLICIT -> explicit;

@@ -41,7 +41,7 @@ public record RoundSystem(
         Optional<Enforced> enforced,
         List<GuidedClaim> claims,
         List<GoodRoundChain> terminations,
-        SequenceFacts sequencing) {
+        SequentialCompositionFacts sequencing) {
     /** Copies the lists. */
     public RoundSystem {
         variables = List.copyOf(variables);

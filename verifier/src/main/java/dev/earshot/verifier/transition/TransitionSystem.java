@@ -137,7 +137,7 @@ public record TransitionSystem(
                 enforced,
                 GuidedClaim.models(claims),
                 terminations.stream().map(GoodRoundChain::of).toList(),
-                RecordAttachment.of(rounds, SequenceFacts.class)
-                        .orElseGet(() -> SequenceFacts.of(0, rounds.size(), List.of())));
+                RecordAttachment.of(rounds, SequentialCompositionFacts.class)
+                        .orElseGet(() -> SequentialCompositionFacts.of(0, rounds.size(), List.of())));
     }
 }

@@ -8,7 +8,7 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.SequenceFacts;
+import dev.earshot.verifier.transition.SequentialCompositionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class ModelTest {
             .orElseThrow()
             .model();
 
-    private RoundSystem copied(SequenceFacts sequencing) {
+    private RoundSystem copied(SequentialCompositionFacts sequencing) {
         RoundSystem it = sequence;
         return new RoundSystem(
                 it.name(),
@@ -44,7 +44,7 @@ class ModelTest {
     @Test
     void a_copy_keeps_every_obligation_and_another_order_of_rounds_is_another_system() {
         RoundSystem withoutOpening =
-                copied(SequenceFacts.of(0, sequence.rounds().size(), List.of()));
+                copied(SequentialCompositionFacts.of(0, sequence.rounds().size(), List.of()));
 
         assertThat(obligations(copied(sequence.sequencing()))).isEqualTo(obligations(sequence));
         assertThat(obligations(withoutOpening)).isNotEqualTo(obligations(sequence));

@@ -20,9 +20,9 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.proof.Decision;
-import dev.earshot.verifier.proof.Decisions;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecision;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.store.ProtocolCodeDigests;
@@ -109,7 +109,7 @@ class RequiredCheckTest {
     // a verification without a fault, of which a test replaces one thing
     private Protocol<Listener> protocol = Protocol.of(Listener::new);
     private Reading reading = Reader.create().read(protocol);
-    private final ProofContext<Listener> context = new ProofContext<>(
+    private final ObligationContext<Listener> context = new ObligationContext<>(
             protocol,
             reading.read().orElseThrow().model(),
             reading.orElseThrow().model(),
@@ -117,7 +117,7 @@ class RequiredCheckTest {
             results,
             scheduler,
             setup(SecondSolver.Answer.UNSATISFIABLE));
-    private Decisions decisions = new Decisions(Map.of());
+    private ObligationDecisions decisions = new ObligationDecisions(Map.of());
     private ProvedClaims proved = ProvedClaims.of(List.of(TRUE_CLAIM));
     private SecondSolver.Answer secondAnswer = SecondSolver.Answer.UNSATISFIABLE;
 
@@ -212,16 +212,16 @@ class RequiredCheckTest {
     }
 
     /** The quick proofs of the true invariant, as they are told before their small groups are searched. */
-    private Decisions provisionalDecisions() {
-        ProofContext<Listener> ofInvariant = new ProofContext<>(
+    private ObligationDecisions provisionalDecisions() {
+        ObligationContext<Listener> ofInvariant = new ObligationContext<>(
                 protocol,
                 context.read,
-                ProofContext.only(context.system, TRUE_CLAIM),
+                ObligationContext.only(context.system, TRUE_CLAIM),
                 context.code,
                 results,
                 scheduler,
                 setup(secondAnswer));
-        AtomicReference<Decisions> told = new AtomicReference<>();
+        AtomicReference<ObligationDecisions> told = new AtomicReference<>();
         ofInvariant.trial().attempt(() -> {}, told::set);
         return told.get();
     }
@@ -270,13 +270,18 @@ class RequiredCheckTest {
 
     @Test
     void a_proof_that_a_small_group_refutes_is_contradicted() {
-        Map<ProofObligation, Decision> overruled = new LinkedHashMap<>();
+        Map<ProofObligation, ObligationDecision> overruled = new LinkedHashMap<>();
         provisionalDecisions()
                 .byObligation()
                 .forEach((obligation, it) -> overruled.put(
                         obligation,
-                        new Decision(it.report(), it.shown(), it.outcome(), false, Decision.InSmallGroups.REFUTED)));
-        decisions = new Decisions(overruled);
+                        new ObligationDecision(
+                                it.report(),
+                                it.shown(),
+                                it.outcome(),
+                                false,
+                                ObligationDecision.InSmallGroups.REFUTED)));
+        decisions = new ObligationDecisions(overruled);
 
         assertThat(resultOf(RequiredCheck.BOUNDED_CHECK))
                 .isInstanceOfSatisfying(

@@ -20,7 +20,7 @@ class WitnessTest {
             // what shows from the relation that phases are used as clocks only
             .and()
             .haveNameNotMatching(
-                    ".*\\.independence\\.(IntervalAnalysis|TimestampAbstraction|PhaseGrowthAnalysis|Phases|PhaseUse|TranslationCache)(\\$.*)?")
+                    ".*\\.independence\\.(IntervalAnalysis|TimestampAbstraction|PhaseLinearityAnalysis|Phases|PhaseUse|TranslationCache)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(

@@ -11,7 +11,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.proof.InferredLemmas;
-import dev.earshot.verifier.proof.ProofContext;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.store.ProtocolCodeDigests;
@@ -45,7 +45,7 @@ class InvariantStrengtheningTest {
                 .formula();
     }
 
-    private static DecidedSystem<Fuse> with(String name, Term formula) {
+    private static SystemProofs<Fuse> with(String name, Term formula) {
         InferredLemmas lemmas = new InferredLemmas(
                 List.of(new InferredLemmas.Invariant(name, false, Map.of(0, StoredTerm.of(formula)))),
                 List.of(),
@@ -53,7 +53,7 @@ class InvariantStrengtheningTest {
         return proved(FUSE, lemmas);
     }
 
-    private static DecidedSystem<Fuse> proved(Protocol<Fuse> protocol, InferredLemmas lemmas) {
+    private static SystemProofs<Fuse> proved(Protocol<Fuse> protocol, InferredLemmas lemmas) {
         VerificationBackend.Setup setup = new VerificationBackend.Setup(
                 ToyBudget.options(),
                 Progress.none(),
@@ -65,7 +65,7 @@ class InvariantStrengtheningTest {
         RoundSystem system =
                 Reader.create().read(protocol).system().orElseThrow().model();
         try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
-            ProofContext<Fuse> stated = new ProofContext<>(
+            ObligationContext<Fuse> stated = new ObligationContext<>(
                     protocol,
                     system,
                     system,
@@ -79,7 +79,7 @@ class InvariantStrengtheningTest {
         }
     }
 
-    private static void assertRejected(DecidedSystem<Fuse> result, String why) {
+    private static void assertRejected(SystemProofs<Fuse> result, String why) {
         assertThat(result.isAllProved()).isFalse();
         assertThat(result.context().lemmas).isEqualTo(InferredLemmas.NONE);
         assertThat(result.notes()).singleElement().asString().startsWith("what was inferred is not used: " + why);
@@ -108,7 +108,7 @@ class InvariantStrengtheningTest {
         assertRejected(with("planted", SYSTEM.after(0, CALM)), "\"planted\" is no new claim about a state");
     }
 
-    private static DecidedSystem<Fuse> between(StateClaim<Fuse> stated, Term inferred) {
+    private static SystemProofs<Fuse> between(StateClaim<Fuse> stated, Term inferred) {
         Protocol<Fuse> ending = Protocol.of(
                 Fuse::new,
                 spec -> spec.termination("ends").then("first", stated).then("quiet", g -> g.none(p -> p.fired)));

@@ -31,9 +31,9 @@ class RunSearchQueriesTest {
         return new RunSearchQueries(system, Options.usual(), 1, findings, doubts);
     }
 
-    private static List<RunSearchQuery> explorations(RunSearchQueries queries, ScheduledRunSearch.Stage stage) {
+    private static List<RunSearchQuery> explorations(RunSearchQueries queries, RunSearchPlanEntry.Stage stage) {
         List<RunSearchQuery> asked = new ArrayList<>();
-        ScheduledRunSearch.TABLE.stream()
+        RunSearchPlanEntry.TABLE.stream()
                 .filter(row -> row.stage() == stage && row.engine() == RunSearchEngine.Kind.EXPLICIT)
                 .forEach(row -> row.queries().accept(queries, query -> {
                     asked.add(query);
@@ -48,11 +48,11 @@ class RunSearchQueriesTest {
         RunSearchQueries waiting = doubting();
         waiting.postpone();
 
-        List<RunSearchQuery> deep = explorations(atOnce, ScheduledRunSearch.Stage.SCREENED);
+        List<RunSearchQuery> deep = explorations(atOnce, RunSearchPlanEntry.Stage.SCREENED);
 
         assertThat(deep).map(RunSearchQuery::claims).containsExactly(Set.of("short"));
-        assertThat(explorations(atOnce, ScheduledRunSearch.Stage.LAST)).isEmpty();
-        assertThat(explorations(waiting, ScheduledRunSearch.Stage.SCREENED)).isEmpty();
-        assertThat(explorations(waiting, ScheduledRunSearch.Stage.LAST)).isEqualTo(deep);
+        assertThat(explorations(atOnce, RunSearchPlanEntry.Stage.LAST)).isEmpty();
+        assertThat(explorations(waiting, RunSearchPlanEntry.Stage.SCREENED)).isEmpty();
+        assertThat(explorations(waiting, RunSearchPlanEntry.Stage.LAST)).isEqualTo(deep);
     }
 }

@@ -19,7 +19,7 @@ final class DataCommandParser {
     private DataCommandParser() {}
 
     /** Null if there is no such command with this name, which is in lower case. */
-    static @Nullable RequestAction parse(String name, List<byte[]> arguments) {
+    static @Nullable RespRequestAction parse(String name, List<byte[]> arguments) {
         int count = arguments.size();
         return switch (name) {
             case "get" -> plain(name, Kind.GET, 0, arguments);
@@ -30,7 +30,7 @@ final class DataCommandParser {
             case "pttl" -> plain(name, Kind.PTTL, 0, arguments);
             case "mset" ->
                 count > 2 && count % 2 == 1
-                        ? RequestAction.wrongArityLater(name)
+                        ? RespRequestAction.wrongArityLater(name)
                         : plain(name, Kind.MSET, 0, arguments);
             case "del", "unlink" -> plain(name, Kind.DEL, 0, arguments);
             case "append" -> plain(name, Kind.APPEND, 0, arguments);
@@ -38,12 +38,12 @@ final class DataCommandParser {
             case "decr" -> plain(name, Kind.INCRBY, -1, arguments);
             case "incrby" -> add(name, 1, arguments);
             case "decrby" -> add(name, -1, arguments);
-            case "set" -> count < 2 ? RequestAction.wrongArity(name) : ExpiryCommandParser.set(arguments);
+            case "set" -> count < 2 ? RespRequestAction.wrongArity(name) : ExpiryCommandParser.set(arguments);
             case "setex", "psetex" ->
-                count != 3 ? RequestAction.wrongArity(name) : ExpiryCommandParser.setFor(name, arguments);
-            case "getex" -> count < 1 ? RequestAction.wrongArity(name) : ExpiryCommandParser.get(arguments);
+                count != 3 ? RespRequestAction.wrongArity(name) : ExpiryCommandParser.setFor(name, arguments);
+            case "getex" -> count < 1 ? RespRequestAction.wrongArity(name) : ExpiryCommandParser.get(arguments);
             case "expire", "pexpire", "expireat", "pexpireat" ->
-                count < 2 ? RequestAction.wrongArity(name) : ExpiryCommandParser.expire(name, arguments);
+                count < 2 ? RespRequestAction.wrongArity(name) : ExpiryCommandParser.expire(name, arguments);
             case "expiretime" -> flagged(name, Kind.TTL, KeyValueOperation.AT, arguments);
             case "pexpiretime" -> flagged(name, Kind.PTTL, KeyValueOperation.AT, arguments);
             case "persist" -> plain(name, Kind.PERSIST, 0, arguments);
@@ -53,17 +53,17 @@ final class DataCommandParser {
                         set -> RespReply.integer(set.isNil() ? 0 : 1));
             case "getset" -> flagged(name, Kind.SET, KeyValueOperation.GET, arguments);
             case "getdel" -> plain(name, Kind.GETDEL, 0, arguments);
-            case "delex" -> count < 1 ? RequestAction.wrongArity(name) : deleteIf(arguments);
+            case "delex" -> count < 1 ? RespRequestAction.wrongArity(name) : deleteIf(arguments);
             case "delifeq" -> flagged(name, Kind.DELIF, KeyValueOperation.IF_EQUAL, arguments);
             case "strlen" -> plain(name, Kind.STRLEN, 0, arguments);
             case "type" ->
                 count != 1
-                        ? RequestAction.wrongArity(name)
+                        ? RespRequestAction.wrongArity(name)
                         : mapped(
                                 plain(name, Kind.EXISTS, 0, arguments),
                                 found -> RespReply.line(found.number() == 0 ? "+none" : "+string"));
             case "keys" -> plain(name, Kind.KEYS, 0, arguments);
-            case "scan" -> count < 1 ? RequestAction.wrongArity(name) : scan(arguments);
+            case "scan" -> count < 1 ? RespRequestAction.wrongArity(name) : scan(arguments);
             case "flushall", "flushdb" -> flush(name, arguments);
             default -> null;
         };
@@ -74,18 +74,18 @@ final class DataCommandParser {
         return new String(word, ISO_8859_1).toLowerCase(Locale.ROOT);
     }
 
-    private static RequestAction plain(String name, Kind kind, long number, List<byte[]> arguments) {
+    private static RespRequestAction plain(String name, Kind kind, long number, List<byte[]> arguments) {
         return checked(name, new KeyValueOperation(kind, 0, number, arguments));
     }
 
-    private static RequestAction flagged(String name, Kind kind, int flags, List<byte[]> arguments) {
+    private static RespRequestAction flagged(String name, Kind kind, int flags, List<byte[]> arguments) {
         return checked(name, new KeyValueOperation(kind, flags, 0, arguments));
     }
 
-    private static RequestAction checked(String name, KeyValueOperation operation) {
+    private static RespRequestAction checked(String name, KeyValueOperation operation) {
         return operation.kind().takes(operation.arguments().size())
-                ? new RequestAction.Plain(operation)
-                : RequestAction.wrongArity(name);
+                ? new RespRequestAction.Plain(operation)
+                : RespRequestAction.wrongArity(name);
     }
 
     /** The beginning of a word, for an error. */
@@ -93,51 +93,53 @@ final class DataCommandParser {
         return new String(word, 0, Math.min(most, word.length), ISO_8859_1);
     }
 
-    private static RequestAction add(String name, int sign, List<byte[]> arguments) {
+    private static RespRequestAction add(String name, int sign, List<byte[]> arguments) {
         if (arguments.size() != 2) {
-            return RequestAction.wrongArity(name);
+            return RespRequestAction.wrongArity(name);
         }
         OptionalLong amount = KeyValueOperation.integer(arguments.get(1));
         if (amount.isEmpty()) {
-            return RequestAction.reply(RespReply.NO_INTEGER);
+            return RespRequestAction.reply(RespReply.NO_INTEGER);
         }
         return sign < 0 && amount.getAsLong() == Long.MIN_VALUE
-                ? RequestAction.error("ERR decrement would overflow")
+                ? RespRequestAction.error("ERR decrement would overflow")
                 : plain(name, Kind.INCRBY, sign * amount.getAsLong(), arguments.subList(0, 1));
     }
 
-    private static RequestAction mapped(RequestAction step, UnaryOperator<RespReply> mapping) {
-        return step instanceof RequestAction.Stored stored
-                ? new RequestAction.Mapped(stored.operation(), mapping)
+    private static RespRequestAction mapped(RespRequestAction step, UnaryOperator<RespReply> mapping) {
+        return step instanceof RespRequestAction.Stored stored
+                ? new RespRequestAction.Mapped(stored.operation(), mapping)
                 : step;
     }
 
-    private static RequestAction deleteIf(List<byte[]> arguments) {
+    private static RespRequestAction deleteIf(List<byte[]> arguments) {
         List<byte[]> key = arguments.subList(0, 1);
         if (arguments.size() != 3) {
-            return arguments.size() == 1 ? plain("delex", Kind.DEL, 0, key) : RequestAction.wrongArityLater("delex");
+            return arguments.size() == 1
+                    ? plain("delex", Kind.DEL, 0, key)
+                    : RespRequestAction.wrongArityLater("delex");
         }
         List<byte[]> both = List.of(arguments.get(0), arguments.get(2));
         return switch (keyword(arguments.get(1))) {
             case "ifeq" -> flagged("delex", Kind.DELIF, KeyValueOperation.IF_EQUAL, both);
             case "ifne" -> flagged("delex", Kind.DELIF, KeyValueOperation.IF_UNEQUAL, both);
-            default -> RequestAction.error("ERR Invalid condition. Use IFEQ or IFNE");
+            default -> RespRequestAction.error("ERR Invalid condition. Use IFEQ or IFNE");
         };
     }
 
-    private static RequestAction flush(String name, List<byte[]> options) {
+    private static RespRequestAction flush(String name, List<byte[]> options) {
         return options.isEmpty()
                         || (options.size() == 1 && keyword(options.get(0)).matches("a?sync"))
                 ? plain(name, Kind.FLUSHALL, 0, List.of())
-                : RequestAction.syntaxError();
+                : RespRequestAction.syntaxError();
     }
 
-    private static RequestAction scan(List<byte[]> arguments) {
+    private static RespRequestAction scan(List<byte[]> arguments) {
         long cursor;
         try {
             cursor = Long.parseUnsignedLong(keyword(arguments.get(0)));
         } catch (NumberFormatException e) {
-            return RequestAction.error("ERR invalid cursor");
+            return RespRequestAction.error("ERR invalid cursor");
         }
         byte[] pattern = {'*'};
         byte[] count = {'1', '0'};
@@ -148,13 +150,13 @@ final class DataCommandParser {
                 case "type" -> wantsStrings = keyword(arguments.get(i + 1)).equals("string");
                 case "count" -> count = arguments.get(i + 1);
                 default -> {
-                    return RequestAction.syntaxError();
+                    return RespRequestAction.syntaxError();
                 }
             }
             if (KeyValueOperation.integer(count).orElse(0) < 1) {
                 return KeyValueOperation.integer(count).isEmpty()
-                        ? RequestAction.reply(RespReply.NO_INTEGER)
-                        : RequestAction.syntaxError();
+                        ? RespRequestAction.reply(RespReply.NO_INTEGER)
+                        : RespRequestAction.syntaxError();
             }
         }
         return plain("scan", Kind.SCAN, wantsStrings ? cursor : Long.MAX_VALUE, List.of(pattern, count));

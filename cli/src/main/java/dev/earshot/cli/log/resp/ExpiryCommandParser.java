@@ -49,16 +49,16 @@ final class ExpiryCommandParser {
         }
 
         /** The operation with this time, or an error. Only EXPIRE takes a time below 1. */
-        RequestAction timed(String command, byte[] time, Kind kind, int flags, List<byte[]> arguments) {
+        RespRequestAction timed(String command, byte[] time, Kind kind, int flags, List<byte[]> arguments) {
             OptionalLong given = KeyValueOperation.integer(time);
             if (given.isEmpty()) {
-                return RequestAction.reply(RespReply.NO_INTEGER);
+                return RespRequestAction.reply(RespReply.NO_INTEGER);
             }
             long least = kind == Kind.EXPIRE ? Long.MIN_VALUE / millis : 1;
             long most = (Long.MAX_VALUE - (flag == 0 ? Clock.systemUTC().millis() : 0)) / millis;
             return given.getAsLong() < least || given.getAsLong() > most
-                    ? RequestAction.error("ERR invalid expire time in '" + command + "' command")
-                    : new RequestAction.Plain(
+                    ? RespRequestAction.error("ERR invalid expire time in '" + command + "' command")
+                    : new RespRequestAction.Plain(
                             new KeyValueOperation(kind, flags | flag, given.getAsLong() * millis, arguments));
         }
     }
@@ -87,7 +87,7 @@ final class ExpiryCommandParser {
 
     private ExpiryCommandParser() {}
 
-    static RequestAction set(List<byte[]> words) {
+    static RespRequestAction set(List<byte[]> words) {
         List<byte[]> arguments = words.subList(0, 2);
         Expiry expiry = new Expiry();
         int condition = 0;
@@ -106,39 +106,40 @@ final class ExpiryCommandParser {
                 taken = expiry.take(words, i, "keepttl");
             }
             if (taken == 0) {
-                return RequestAction.syntaxError();
+                return RespRequestAction.syntaxError();
             }
             i += taken;
         }
         Kind kind = arguments.size() == 2 ? Kind.SET : Kind.SETIF;
         int flags = condition | get | (expiry.option.equals("keepttl") ? KeyValueOperation.KEEP_TTL : 0);
         return expiry.unit == null
-                ? new RequestAction.Plain(new KeyValueOperation(kind, flags, 0, arguments))
+                ? new RespRequestAction.Plain(new KeyValueOperation(kind, flags, 0, arguments))
                 : expiry.unit.timed("set", words.get(expiry.timeAt), kind, flags, arguments);
     }
 
-    static RequestAction setFor(String name, List<byte[]> words) {
+    static RespRequestAction setFor(String name, List<byte[]> words) {
         Unit unit = name.equals("setex") ? Unit.EX : Unit.PX;
         return unit.timed(name, words.get(1), Kind.SET, 0, List.of(words.get(0), words.get(2)));
     }
 
-    static RequestAction get(List<byte[]> words) {
+    static RespRequestAction get(List<byte[]> words) {
         List<byte[]> key = words.subList(0, 1);
         Expiry expiry = new Expiry();
         for (int i = 1; i < words.size(); ) {
             int taken = expiry.take(words, i, "persist");
             if (taken == 0) {
-                return RequestAction.syntaxError();
+                return RespRequestAction.syntaxError();
             }
             i += taken;
         }
         if (expiry.unit == null) {
-            return new RequestAction.Plain(new KeyValueOperation(words.size() == 1 ? Kind.GET : Kind.GETEX, 0, 0, key));
+            return new RespRequestAction.Plain(
+                    new KeyValueOperation(words.size() == 1 ? Kind.GET : Kind.GETEX, 0, 0, key));
         }
-        RequestAction step = expiry.unit.timed("getex", words.get(expiry.timeAt), Kind.GETEX, 0, key);
+        RespRequestAction step = expiry.unit.timed("getex", words.get(expiry.timeAt), Kind.GETEX, 0, key);
         // Redis looks for the key before it checks the time
-        return step instanceof RequestAction.Local error
-                ? new RequestAction.Mapped(
+        return step instanceof RespRequestAction.Local error
+                ? new RespRequestAction.Mapped(
                         new KeyValueOperation(Kind.EXISTS, 0, 0, key),
                         found -> found.number() == 0
                                 ? RespReply.NIL
@@ -146,21 +147,21 @@ final class ExpiryCommandParser {
                 : step;
     }
 
-    static RequestAction expire(String name, List<byte[]> words) {
+    static RespRequestAction expire(String name, List<byte[]> words) {
         int flags = 0;
         for (byte[] word : words.subList(2, words.size())) {
             Integer flag = CONDITIONS_OF_EXPIRE.get(DataCommandParser.keyword(word));
             if (flag == null) {
-                return RequestAction.error(
+                return RespRequestAction.error(
                         "ERR Unsupported option " + DataCommandParser.quoted(word, DataCommandParser.QUOTED));
             }
             flags |= flag;
         }
         if ((flags & KeyValueOperation.NX) != 0 && flags != KeyValueOperation.NX) {
-            return RequestAction.error("ERR NX and XX, GT or LT options at the same time are not compatible");
+            return RespRequestAction.error("ERR NX and XX, GT or LT options at the same time are not compatible");
         }
         if ((flags & KeyValueOperation.IF_LATER) != 0 && (flags & KeyValueOperation.IF_EARLIER) != 0) {
-            return RequestAction.error("ERR GT and LT options at the same time are not compatible");
+            return RespRequestAction.error("ERR GT and LT options at the same time are not compatible");
         }
         return UNITS_OF_EXPIRE
                 .getOrDefault(name, Unit.EX)

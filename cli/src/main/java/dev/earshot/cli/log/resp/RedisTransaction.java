@@ -16,17 +16,17 @@ import java.util.Set;
  * What a connection has watched and queued, and then its EXEC. WATCH only reads the store's revision, and EXEC is one
  * operation that carries it. So the log keeps nothing for a connection.
  */
-final class RedisTransaction implements RequestAction.Stored {
+final class RedisTransaction implements RespRequestAction.Stored {
     /** Leaves room for the headers of the command and of EXEC. */
     private static final int MOST_WEIGHT = ReplicatedLog.MAX_COMMAND_BYTES - 32;
     /** About what the objects around a watched key or a queued word take. */
     private static final int OVERHEAD = 128;
 
-    private static final RequestAction QUEUED = RequestAction.reply(RespReply.line("+QUEUED"));
-    private static final RequestAction TOO_LARGE =
-            RequestAction.refusal("ERR the limit of a transaction, with its watched keys, is 1 MiB; split it");
+    private static final RespRequestAction QUEUED = RespRequestAction.reply(RespReply.line("+QUEUED"));
+    private static final RespRequestAction TOO_LARGE =
+            RespRequestAction.refusal("ERR the limit of a transaction, with its watched keys, is 1 MiB; split it");
 
-    private static final class Watch implements RequestAction.Stored {
+    private static final class Watch implements RespRequestAction.Stored {
         private final List<byte[]> keys;
         /** If WATCH fails, every key counts as changed. */
         private long revision = -1;
@@ -49,7 +49,7 @@ final class RedisTransaction implements RequestAction.Stored {
 
     private final Set<ByteBuffer> watched = new HashSet<>();
     private final List<Watch> watches = new ArrayList<>();
-    private final List<RequestAction> queued = new ArrayList<>();
+    private final List<RespRequestAction> queued = new ArrayList<>();
     private boolean isOpen;
     private boolean hasFailed;
     private int weight;
@@ -73,7 +73,7 @@ final class RedisTransaction implements RequestAction.Stored {
         return words;
     }
 
-    RequestAction watch(RespRequestReader.Request request) {
+    RespRequestAction watch(RespRequestReader.Request request) {
         if (!admits(request)) {
             return TOO_LARGE;
         }
@@ -82,7 +82,7 @@ final class RedisTransaction implements RequestAction.Stored {
                 .filter(key -> watched.add(ByteBuffer.wrap(key)))
                 .toList();
         if (added.isEmpty()) {
-            return RequestAction.reply(RespReply.OK);
+            return RespRequestAction.reply(RespReply.OK);
         }
         Watch watch = new Watch(added);
         watches.add(watch);
@@ -90,8 +90,8 @@ final class RedisTransaction implements RequestAction.Stored {
         return watch;
     }
 
-    RequestAction queue(RequestAction step, RespRequestReader.Request request) {
-        if (step instanceof RequestAction.Refused) {
+    RespRequestAction queue(RespRequestAction step, RespRequestReader.Request request) {
+        if (step instanceof RespRequestAction.Refused) {
             hasFailed = true;
             return step;
         }
@@ -116,19 +116,21 @@ final class RedisTransaction implements RequestAction.Stored {
 
     @Override
     public boolean grows() {
-        return queued.stream().anyMatch(step -> step instanceof RequestAction.Stored stored && stored.grows());
+        return queued.stream().anyMatch(step -> step instanceof RespRequestAction.Stored stored && stored.grows());
     }
 
-    RequestAction execution() {
-        return hasFailed ? RequestAction.error("EXECABORT Transaction discarded because of previous errors.") : this;
+    RespRequestAction execution() {
+        return hasFailed
+                ? RespRequestAction.error("EXECABORT Transaction discarded because of previous errors.")
+                : this;
     }
 
     @Override
     public KeyValueOperation operation() {
         List<KeyValueOperation> operations = new ArrayList<>();
         watches.forEach(watch -> operations.add(watch.operation()));
-        for (RequestAction step : queued) {
-            if (step instanceof RequestAction.Stored stored) {
+        for (RespRequestAction step : queued) {
+            if (step instanceof RespRequestAction.Stored stored) {
                 operations.add(stored.operation());
             }
         }

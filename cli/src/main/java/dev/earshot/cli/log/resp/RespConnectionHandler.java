@@ -58,7 +58,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     private static final String NOT_UPGRADED =
             "it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 
-    private record Queued(RequestAction step, int weight, int words) {}
+    private record Queued(RespRequestAction step, int weight, int words) {}
 
     /** @param added about the most bytes that they add to the store */
     private record Run(List<KeyValueOperation> operations, int added) {}
@@ -188,10 +188,10 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Request request = (Request) message;
-        RequestAction step = client.interpret(request);
+        RespRequestAction step = client.interpret(request);
         add(
                 step,
-                request.weight() + (step instanceof RequestAction.Stored stored ? stored.weight() : 0),
+                request.weight() + (step instanceof RespRequestAction.Stored stored ? stored.weight() : 0),
                 request.words().size() + (step instanceof RedisTransaction transaction ? transaction.words() : 0));
     }
 
@@ -203,7 +203,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            add(new RequestAction.Last(RespReply.of(new byte[0])), 0, 0);
+            add(new RespRequestAction.Last(RespReply.of(new byte[0])), 0, 0);
             proceed();
             if (channel.isOutputShutdown()) {
                 channel.close();
@@ -220,19 +220,19 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof RedisCodecException malformed) {
             String why = malformed.getCause() == null ? malformed.getMessage() : "malformed line";
-            add(new RequestAction.Last(RespReply.error("ERR Protocol error: " + why)), 0, 0);
+            add(new RespRequestAction.Last(RespReply.error("ERR Protocol error: " + why)), 0, 0);
         } else {
             abort();
         }
     }
 
-    private void add(RequestAction step, int weight, int words) {
+    private void add(RespRequestAction step, int weight, int words) {
         if (!ending) {
             queue.add(new Queued(step, weight, words));
             queuedWords += words;
             queued += weight;
         }
-        if (step instanceof RequestAction.Last) {
+        if (step instanceof RespRequestAction.Last) {
             ending = true;
             reader.stop();
         }
@@ -251,7 +251,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
 
     private void proceed() {
         while (!inFlight && !queue.isEmpty() && unsent < UNSENT_BYTES) {
-            if (queue.getFirst().step() instanceof RequestAction.Stored stored) {
+            if (queue.getFirst().step() instanceof RespRequestAction.Stored stored) {
                 RespReply refusal = client.lateRefusal(stored);
                 if (refusal == null) {
                     submit(nextRun());
@@ -282,7 +282,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
             if (!run.isEmpty() && (weight > RUN_BYTES || first == First.LARGE)) {
                 break;
             }
-            if (next.step() instanceof RequestAction.Stored stored) {
+            if (next.step() instanceof RespRequestAction.Stored stored) {
                 if (!run.isEmpty() && (stored.awaitsReplies() || !isAvailable(run.get(0)))) {
                     break;
                 }
@@ -469,11 +469,12 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         Iterator<RespReply> replies = stored.iterator();
         ByteBuf out = channel.alloc().ioBuffer();
         boolean last = false;
-        while (!queue.isEmpty() && (replies.hasNext() || !(queue.getFirst().step() instanceof RequestAction.Stored))) {
+        while (!queue.isEmpty()
+                && (replies.hasNext() || !(queue.getFirst().step() instanceof RespRequestAction.Stored))) {
             Queued next = queue.removeFirst();
             queued -= next.weight();
             queuedWords -= next.words();
-            last = next.step() instanceof RequestAction.Last;
+            last = next.step() instanceof RespRequestAction.Last;
             RespReply reply = next.step().replyFrom(replies);
             if (reply.size() > REPLY_BYTES) {
                 reply = RespReply.error(

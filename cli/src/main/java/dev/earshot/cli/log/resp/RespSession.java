@@ -23,12 +23,12 @@ final class RespSession {
     private static final String FULL = "OOM command not allowed when used memory > 'maxmemory'.";
 
     private static final String DISCARDED = "EXECABORT Transaction discarded because of: ";
-    private static final RequestAction OK = RequestAction.reply(RespReply.OK);
+    private static final RespRequestAction OK = RespRequestAction.reply(RespReply.OK);
 
-    private static final RequestAction WRONG_PASSWORD =
-            RequestAction.error("WRONGPASS invalid username-password pair or user is disabled.");
-    private static final RequestAction BAD_NAME =
-            RequestAction.error("ERR Client names cannot contain spaces, newlines or special characters.");
+    private static final RespRequestAction WRONG_PASSWORD =
+            RespRequestAction.error("WRONGPASS invalid username-password pair or user is disabled.");
+    private static final RespRequestAction BAD_NAME =
+            RespRequestAction.error("ERR Client names cannot contain spaces, newlines or special characters.");
 
     private final KeyValueService service;
     private final byte @Nullable [] password;
@@ -58,103 +58,109 @@ final class RespSession {
         return name.size() + transaction.held();
     }
 
-    RequestAction interpret(RespRequestReader.Request request) {
+    RespRequestAction interpret(RespRequestReader.Request request) {
         List<byte[]> words = request.words();
         String command = DataCommandParser.keyword(words.get(0));
         List<byte[]> arguments = words.subList(1, words.size());
         return switch (command) {
-            case "quit" -> new RequestAction.Last(RespReply.OK);
+            case "quit" -> new RespRequestAction.Last(RespReply.OK);
             // any web page can make a browser post to a loopback port
             case "post", "host:" ->
-                new RequestAction.Last(RespReply.error("ERR Protocol error: this port does not serve HTTP"));
+                new RespRequestAction.Last(RespReply.error("ERR Protocol error: this port does not serve HTTP"));
             default -> {
-                RequestAction control = authenticated ? control(command, request) : null;
+                RespRequestAction control = authenticated ? control(command, request) : null;
                 if (control != null) {
                     yield control;
                 }
-                RequestAction step = ordinary(command, words.get(0), arguments);
+                RespRequestAction step = ordinary(command, words.get(0), arguments);
                 yield transaction.isOpen() ? transaction.queue(step, request) : step;
             }
         };
     }
 
     /** Null unless the request controls the transaction, and so is never queued. */
-    private @Nullable RequestAction control(String command, RespRequestReader.Request request) {
+    private @Nullable RespRequestAction control(String command, RespRequestReader.Request request) {
         boolean isOpen = transaction.isOpen();
         if (request.words().size() > 1) {
             return switch (command) {
                 case "watch" ->
-                    isOpen ? RequestAction.error("ERR WATCH inside MULTI is not allowed") : transaction.watch(request);
-                case "exec" -> discarded(RequestAction.arity(command));
+                    isOpen
+                            ? RespRequestAction.error("ERR WATCH inside MULTI is not allowed")
+                            : transaction.watch(request);
+                case "exec" -> discarded(RespRequestAction.arity(command));
                 default -> null;
             };
         }
         return switch (command) {
             case "multi" -> {
                 transaction.open();
-                yield isOpen ? RequestAction.error("ERR MULTI calls can not be nested") : OK;
+                yield isOpen ? RespRequestAction.error("ERR MULTI calls can not be nested") : OK;
             }
             case "exec" ->
                 !isOpen
-                        ? RequestAction.error("ERR EXEC without MULTI")
+                        ? RespRequestAction.error("ERR EXEC without MULTI")
                         : isFull() && transaction.grows() ? discarded(FULL) : ending(transaction.execution());
-            case "discard" -> isOpen ? ending(OK) : RequestAction.error("ERR DISCARD without MULTI");
+            case "discard" -> isOpen ? ending(OK) : RespRequestAction.error("ERR DISCARD without MULTI");
             case "unwatch" -> isOpen ? null : ending(OK);
             default -> null;
         };
     }
 
-    private RequestAction discarded(String why) {
-        return ending(RequestAction.error(DISCARDED + why));
+    private RespRequestAction discarded(String why) {
+        return ending(RespRequestAction.error(DISCARDED + why));
     }
 
-    private RequestAction ending(RequestAction step) {
+    private RespRequestAction ending(RespRequestAction step) {
         transaction = new RedisTransaction();
         return step;
     }
 
-    private RequestAction ordinary(String command, byte[] spelt, List<byte[]> arguments) {
+    private RespRequestAction ordinary(String command, byte[] spelt, List<byte[]> arguments) {
         return switch (command) {
-            case "auth" -> arguments.isEmpty() ? RequestAction.wrongArity(command) : auth(arguments);
+            case "auth" -> arguments.isEmpty() ? RespRequestAction.wrongArity(command) : auth(arguments);
             case "hello" -> hello(arguments);
             default ->
                 authenticated
                         ? authorised(command, spelt, arguments)
-                        : RequestAction.error("NOAUTH Authentication required.");
+                        : RespRequestAction.error("NOAUTH Authentication required.");
         };
     }
 
-    private RequestAction authorised(String command, byte[] spelt, List<byte[]> arguments) {
-        RequestAction data = DataCommandParser.parse(command, arguments);
+    private RespRequestAction authorised(String command, byte[] spelt, List<byte[]> arguments) {
+        RespRequestAction data = DataCommandParser.parse(command, arguments);
         if (data != null) {
-            return data instanceof RequestAction.Stored stored && stored.grows() && isFull()
-                    ? RequestAction.refusal(FULL)
+            return data instanceof RespRequestAction.Stored stored && stored.grows() && isFull()
+                    ? RespRequestAction.refusal(FULL)
                     : data;
         }
         int count = arguments.size();
         return switch (command) {
             case "ping" ->
                 count > 1
-                        ? RequestAction.wrongArityLater(command)
-                        : RequestAction.reply(count == 0 ? RespReply.line("+PONG") : RespReply.bulk(arguments.get(0)));
+                        ? RespRequestAction.wrongArityLater(command)
+                        : RespRequestAction.reply(
+                                count == 0 ? RespReply.line("+PONG") : RespReply.bulk(arguments.get(0)));
             case "echo" ->
-                count == 1 ? RequestAction.reply(RespReply.bulk(arguments.get(0))) : RequestAction.wrongArity(command);
-            case "unwatch" -> count == 0 ? OK : RequestAction.wrongArity(command);
-            case "multi", "discard", "watch" -> RequestAction.wrongArity(command);
-            case "select" -> count == 1 ? select(arguments.get(0)) : RequestAction.wrongArity(command);
+                count == 1
+                        ? RespRequestAction.reply(RespReply.bulk(arguments.get(0)))
+                        : RespRequestAction.wrongArity(command);
+            case "unwatch" -> count == 0 ? OK : RespRequestAction.wrongArity(command);
+            case "multi", "discard", "watch" -> RespRequestAction.wrongArity(command);
+            case "select" -> count == 1 ? select(arguments.get(0)) : RespRequestAction.wrongArity(command);
             case "info" ->
-                new RequestAction.Local(
+                new RespRequestAction.Local(
                         () -> text(service.info(keywords(arguments).toList())));
             case "command" ->
-                count == 0 ? RequestAction.reply(RespReply.array(List.of())) : subcommand(command, arguments);
-            case "client", "config" -> count == 0 ? RequestAction.wrongArity(command) : subcommand(command, arguments);
+                count == 0 ? RespRequestAction.reply(RespReply.array(List.of())) : subcommand(command, arguments);
+            case "client", "config" ->
+                count == 0 ? RespRequestAction.wrongArity(command) : subcommand(command, arguments);
             default -> unknown(spelt, arguments);
         };
     }
 
     /** The error for a request that would add to a store that has filled since it was read; otherwise null. */
     @Nullable
-    RespReply lateRefusal(RequestAction.Stored step) {
+    RespReply lateRefusal(RespRequestAction.Stored step) {
         return isFull() && step.grows()
                 ? RespReply.error(step instanceof RedisTransaction ? DISCARDED + FULL : FULL)
                 : null;
@@ -175,39 +181,42 @@ final class RespSession {
                 : RespReply.array(keysAndValues);
     }
 
-    private static RequestAction help(String... forms) {
-        return RequestAction.reply(RespReply.array(
+    private static RespRequestAction help(String... forms) {
+        return RespRequestAction.reply(RespReply.array(
                 Stream.of(forms).map(form -> RespReply.line("+" + form)).toList()));
     }
 
-    private RequestAction subcommand(String command, List<byte[]> words) {
+    private RespRequestAction subcommand(String command, List<byte[]> words) {
         String both = command + "|" + DataCommandParser.keyword(words.get(0));
         List<byte[]> arguments = words.subList(1, words.size());
         int count = arguments.size();
         return switch (both) {
-            case "command|docs" -> new RequestAction.Local(() -> map(List.of()));
+            case "command|docs" -> new RespRequestAction.Local(() -> map(List.of()));
             case "command|help" -> help("COMMAND", "COMMAND DOCS");
             case "config|help" -> help("CONFIG GET <pattern> [<pattern> ...]");
             case "client|help" ->
                 help("CLIENT GETNAME", "CLIENT ID", "CLIENT SETINFO <option> <value>", "CLIENT SETNAME <name>");
-            case "config|get" -> count > 0 ? configuration(arguments) : RequestAction.wrongArity(both);
-            case "client|setinfo" -> count == 2 ? OK : RequestAction.wrongArity(both);
+            case "config|get" -> count > 0 ? configuration(arguments) : RespRequestAction.wrongArity(both);
+            case "client|setinfo" -> count == 2 ? OK : RespRequestAction.wrongArity(both);
             case "client|setname" ->
                 count != 1
-                        ? RequestAction.wrongArity(both)
-                        : isName(arguments.get(0)) ? new RequestAction.Local(() -> rename(arguments.get(0))) : BAD_NAME;
-            case "client|getname" -> count == 0 ? new RequestAction.Local(() -> name) : RequestAction.wrongArity(both);
+                        ? RespRequestAction.wrongArity(both)
+                        : isName(arguments.get(0))
+                                ? new RespRequestAction.Local(() -> rename(arguments.get(0)))
+                                : BAD_NAME;
+            case "client|getname" ->
+                count == 0 ? new RespRequestAction.Local(() -> name) : RespRequestAction.wrongArity(both);
             case "client|id" ->
-                count == 0 ? RequestAction.reply(RespReply.integer(id)) : RequestAction.wrongArity(both);
+                count == 0 ? RespRequestAction.reply(RespReply.integer(id)) : RespRequestAction.wrongArity(both);
             default ->
-                RequestAction.refusal("ERR unknown subcommand '" + quoted(words.get(0), QUOTED) + "'. Try "
+                RespRequestAction.refusal("ERR unknown subcommand '" + quoted(words.get(0), QUOTED) + "'. Try "
                         + command.toUpperCase(Locale.ROOT) + " HELP.");
         };
     }
 
-    private RequestAction configuration(List<byte[]> names) {
+    private RespRequestAction configuration(List<byte[]> names) {
         List<String> asked = keywords(names).toList();
-        return new RequestAction.Local(() -> map(service.configuration().keySet().stream()
+        return new RespRequestAction.Local(() -> map(service.configuration().keySet().stream()
                 .filter(key -> asked.stream().anyMatch(pattern -> Glob.matches(pattern, key)))
                 .sorted()
                 .flatMap(key -> Stream.of(key, service.configuration().get(key)))
@@ -215,20 +224,20 @@ final class RespSession {
                 .toList()));
     }
 
-    private static RequestAction select(byte[] index) {
+    private static RespRequestAction select(byte[] index) {
         OptionalLong database = KeyValueOperation.integer(index);
         if (database.isEmpty()) {
-            return RequestAction.reply(RespReply.NO_INTEGER);
+            return RespRequestAction.reply(RespReply.NO_INTEGER);
         }
-        return database.getAsLong() == 0 ? OK : RequestAction.error("ERR DB index is out of range");
+        return database.getAsLong() == 0 ? OK : RespRequestAction.error("ERR DB index is out of range");
     }
 
-    private RequestAction auth(List<byte[]> arguments) {
+    private RespRequestAction auth(List<byte[]> arguments) {
         if (arguments.size() > 2) {
-            return RequestAction.syntaxError();
+            return RespRequestAction.syntaxError();
         }
         if (arguments.size() == 1 && password == null) {
-            return RequestAction.error(
+            return RespRequestAction.error(
                     "ERR AUTH <password> called without any password configured for the default user."
                             + " Are you sure your configuration is correct?");
         }
@@ -251,13 +260,13 @@ final class RespSession {
         return RespReply.OK;
     }
 
-    private RequestAction hello(List<byte[]> arguments) {
+    private RespRequestAction hello(List<byte[]> arguments) {
         OptionalLong version = arguments.isEmpty() ? OptionalLong.of(2) : KeyValueOperation.integer(arguments.get(0));
         if (version.isEmpty()) {
-            return RequestAction.error("ERR Protocol version is not an integer or out of range");
+            return RespRequestAction.error("ERR Protocol version is not an integer or out of range");
         }
         if (version.getAsLong() != 2 && version.getAsLong() != 3) {
-            return RequestAction.error("NOPROTO unsupported protocol version");
+            return RespRequestAction.error("NOPROTO unsupported protocol version");
         }
         List<byte[]> names = new ArrayList<>();
         for (int i = 1; i < arguments.size(); i++) {
@@ -267,7 +276,7 @@ final class RespSession {
                     return WRONG_PASSWORD;
                 }
             } else if (!option.equals("setname") || i + 1 == arguments.size()) {
-                return RequestAction.error(
+                return RespRequestAction.error(
                         "ERR Syntax error in HELLO option '" + quoted(arguments.get(i), QUOTED) + "'");
             } else if (isName(arguments.get(++i))) {
                 names.add(arguments.get(i));
@@ -276,12 +285,12 @@ final class RespSession {
             }
         }
         return authenticated
-                ? new RequestAction.Local(() -> {
+                ? new RespRequestAction.Local(() -> {
                     names.forEach(this::rename);
                     speaksResp3 = arguments.isEmpty() ? speaksResp3 : version.getAsLong() == 3;
                     return greeting();
                 })
-                : RequestAction.error(
+                : RespRequestAction.error(
                         "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time");
     }
 
@@ -298,12 +307,12 @@ final class RespSession {
         return Stream.of(words).map(RespReply::bulk).toList();
     }
 
-    private static RequestAction unknown(byte[] command, List<byte[]> arguments) {
+    private static RespRequestAction unknown(byte[] command, List<byte[]> arguments) {
         StringBuilder first = new StringBuilder();
         for (int i = 0; i < arguments.size() && first.length() < QUOTED; i++) {
             first.append("'" + quoted(arguments.get(i), QUOTED - first.length()) + "' ");
         }
-        return RequestAction.refusal(
+        return RespRequestAction.refusal(
                 "ERR unknown command '" + quoted(command, QUOTED) + "', with args beginning with: " + first);
     }
 

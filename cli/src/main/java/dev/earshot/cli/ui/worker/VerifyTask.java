@@ -17,7 +17,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.store.LemmaFolder;
+import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ final class VerifyTask {
                         new InferenceProgress(),
                         SourceFolders.reader(console.directory()),
                         store)
-                .withLemmas(console.resolve(Path.of(LemmaFolder.USUAL)), false)
+                .withLemmas(console.resolve(Path.of(LemmaDirectory.USUAL)), false)
                 .inferring(Boolean.parseBoolean(form.text("infer")))
                 .verify(protocol);
         List<ScheduleDraft> runs = new ArrayList<>();

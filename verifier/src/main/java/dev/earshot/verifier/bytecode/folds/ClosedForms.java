@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Solves the recurrences of a fold. Each is a total, part of a {@link SelectionRecurrence}, or a {@link WinnerRelativeTotal}. One that
+ * Solves the recurrences of a fold. Each is a total, part of a {@link SelectionRecurrence}, or a {@link SelectionDependentRecurrence}. One that
  * reads solved ones is tried again with their values over the earlier elements.
  */
 public final class ClosedForms {
@@ -360,7 +360,7 @@ public final class ClosedForms {
         }
         selection(others).ifPresent(selection -> {
             for (Monoid monoid : Monoid.of(recurrence.step().sort())) {
-                WinnerRelativeTotal relative = new WinnerRelativeTotal(recurrence, monoid, selection);
+                SelectionDependentRecurrence relative = new SelectionDependentRecurrence(recurrence, monoid, selection);
                 if (relative.isInductive(domain)) {
                     forms.put(recurrence.symbol(), part -> {
                         FoldDomain ranked = selection.ranked(part);

@@ -32,9 +32,9 @@ final class ArrayMeanings {
                 && component != boolean.class) {
             throw new Unreadable("an array of " + component + "; use int, long or boolean", "new");
         }
-        Term length = IntervalRanges.length(call.term(0, Sort.INT));
+        Term length = IntervalComprehensions.length(call.term(0, Sort.INT));
         call.require(
-                IntervalRanges.isNatural(length) ? Literal.TRUE : Terms.le(Terms.integer(0), length),
+                IntervalComprehensions.isNatural(length) ? Literal.TRUE : Terms.le(Terms.integer(0), length),
                 "the length of the array is not negative");
         if (call.arguments().size() > 1) {
             Val row = allocate(
@@ -107,7 +107,7 @@ final class ArrayMeanings {
             }
             case "sort/1" ->
                 ListMeanings.replace(
-                        call, ElementRangeOperations.sorted(call, IterationSources.runs(call, array), Val.Data.NULL));
+                        call, ComprehensionOperations.sorted(call, IterationSources.runs(call, array), Val.Data.NULL));
             case "fill/2" -> {
                 Datum.Keyed content = SymbolicHeap.keyed(call, array);
                 SymbolicHeap.write(

@@ -6,7 +6,7 @@ import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -41,7 +41,7 @@ final class CollectionMeanings {
         }
         if (taken.equals("int")
                 && type != ArrayDeque.class
-                && !IntervalRanges.isNatural(IntervalRanges.length(call.term(0, Sort.INT)))) {
+                && !IntervalComprehensions.isNatural(IntervalComprehensions.length(call.term(0, Sort.INT)))) {
             call.require(Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the capacity is not negative");
         }
         if (taken.equals("java.lang.Class")) {
@@ -127,7 +127,7 @@ final class CollectionMeanings {
                             Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the number of copies is not negative");
                     return SymbolicHeap.immutable(SymbolicCollections.empty(List.class)
                             .with(
-                                    IntervalRanges.length(call.term(0, Sort.INT)),
+                                    IntervalComprehensions.length(call.term(0, Sort.INT)),
                                     call.datum(SetAndMapMeanings.present(call, call.argument(1)))));
                 };
             case "entry" ->
@@ -135,13 +135,13 @@ final class CollectionMeanings {
             case "sort" ->
                 call -> ListMeanings.replace(
                         call,
-                        ElementRangeOperations.sorted(
+                        ComprehensionOperations.sorted(
                                 ViewInvalidation.without(call, call.nonNull(0)),
                                 IterationSources.runs(call, call.nonNull(0)),
                                 call.arguments().size() == 1 ? Val.Data.NULL : call.argument(1)));
             case "reverse" ->
                 call -> ListMeanings.replace(
-                        call, ElementRangeOperations.reversed(IterationSources.runs(call, call.nonNull(0))));
+                        call, ComprehensionOperations.reversed(IterationSources.runs(call, call.nonNull(0))));
             default -> null;
         };
     }
@@ -173,11 +173,11 @@ final class CollectionMeanings {
     private static Val frozen(Call call, Val fresh) {
         Val content = SymbolicHeap.read(call, fresh);
         if (content instanceof Val.Sequence list) {
-            return new Val.Sequence(ElementRangeOperations.flatMap(
+            return new Val.Sequence(ComprehensionOperations.flatMap(
                     call,
                     list.runs(),
                     (inner, element) ->
-                            List.of(ElementRange.of(Literal.TRUE, SetAndMapMeanings.present(inner, element)))));
+                            List.of(ElementComprehension.of(Literal.TRUE, SetAndMapMeanings.present(inner, element)))));
         }
         return content instanceof Val.Poison ? content : SymbolicHeap.immutable(SymbolicHeap.keyed(call, fresh));
     }
@@ -185,15 +185,15 @@ final class CollectionMeanings {
     /** A collection of the arguments. */
     private static Val listed(Call call, Method method) {
         Class<?> type = method.getReturnType();
-        List<ElementRange> runs = method.isVarArgs()
+        List<ElementComprehension> runs = method.isVarArgs()
                 ? IterationSources.runs(call, call.nonNull(0))
                 : call.arguments().stream()
-                        .map(each -> ElementRange.of(Literal.TRUE, IterationSources.element(call, each)))
+                        .map(each -> ElementComprehension.of(Literal.TRUE, IterationSources.element(call, each)))
                         .toList();
         if (type == List.class) {
             return frozen(call, new Val.Sequence(runs));
         }
-        if (!runs.stream().allMatch(ElementRange::isSingle)) {
+        if (!runs.stream().allMatch(ElementComprehension::isSingle)) {
             throw JdkModelInliner.unsupported(call);
         }
         Datum.Keyed all = SymbolicCollections.empty(type);
@@ -251,9 +251,9 @@ final class CollectionMeanings {
         return traversal != null
                 ? traversal.of(call)
                 : switch (call.name()) {
-                    case "size" -> ElementRangeOperations.size(call, IterationSources.runs(call, self));
+                    case "size" -> ComprehensionOperations.size(call, IterationSources.runs(call, self));
                     case "isEmpty" ->
-                        Val.bool(Terms.not(ElementRangeOperations.exists(call, IterationSources.runs(call, self))));
+                        Val.bool(Terms.not(ComprehensionOperations.exists(call, IterationSources.runs(call, self))));
                     case "contains", "containsValue" ->
                         JdkModelInliner.call(
                                 call, call.name(), self, SetAndMapMeanings.present(call, call.argument(1)));
@@ -293,7 +293,7 @@ final class CollectionMeanings {
         return keyed;
     }
 
-    static List<ElementRange> runs(Call call, Val source) {
+    static List<ElementComprehension> runs(Call call, Val source) {
         Val content = SymbolicHeap.read(call, source);
         if (content instanceof Val.Sequence list) {
             return list.runs();

@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
@@ -23,7 +23,7 @@ import java.util.Map;
 final class IterationSources {
     /** Elements that depend on the state in which they are asked for. */
     interface LazyElements {
-        List<ElementRange> runs(Call now);
+        List<ElementComprehension> runs(Call now);
     }
 
     private static final String AFFECTED =
@@ -35,7 +35,7 @@ final class IterationSources {
         return new Val.Opaque(type, elements);
     }
 
-    static List<ElementRange> runs(Call call, Val source) {
+    static List<ElementComprehension> runs(Call call, Val source) {
         Var process = Var.fresh("q", Sort.PID);
         if (source instanceof Val.Opaque view && view.content() instanceof LazyElements lazy) {
             return lazy.runs(call);
@@ -45,24 +45,25 @@ final class IterationSources {
             Term member = received.from(mailbox, process);
             return member.equals(Literal.FALSE)
                     ? List.of()
-                    : List.of(new ElementRange(FoldDomain.ofProcesses(process, member), received.message(process)));
+                    : List.of(new ElementComprehension(
+                            FoldDomain.ofProcesses(process, member), received.message(process)));
         }
         Datum datum = source.datum();
         if (datum instanceof Datum.Members set) {
-            return List.of(new ElementRange(
+            return List.of(new ElementComprehension(
                     FoldDomain.ofProcesses(process, Rewriting.substitute(set.body(), set.element(), process)),
                     Val.of(process, Pid.class)));
         }
         if (datum instanceof Datum.Table table) {
-            return List.of(new ElementRange(
-                    IntervalRanges.byPosition(process, Literal.TRUE), new Val.Data(table.at(process))));
+            return List.of(new ElementComprehension(
+                    IntervalComprehensions.byPosition(process, Literal.TRUE), new Val.Data(table.at(process))));
         }
         if (datum instanceof Datum.Maybe option && option.optional()) {
             return option.present().equals(Literal.FALSE)
                     ? List.of()
-                    : List.of(ElementRange.of(option.present(), new Val.Data(option.content())));
+                    : List.of(ElementComprehension.of(option.present(), new Val.Data(option.content())));
         }
-        List<ElementRange> runs = CollectionMeanings.runs(call, source);
+        List<ElementComprehension> runs = CollectionMeanings.runs(call, source);
         runs.forEach(run -> run.element().requireUsable(call.name()));
         return runs;
     }

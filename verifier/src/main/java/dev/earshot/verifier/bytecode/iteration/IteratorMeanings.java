@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.interpretation.Call;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Terms;
@@ -20,8 +20,8 @@ final class IteratorMeanings {
     /** All elements but the first. */
     private record Rest(Val source) implements IterationSources.LazyElements {
         @Override
-        public List<ElementRange> runs(Call now) {
-            return ElementRangeOperations.slice(
+        public List<ElementComprehension> runs(Call now) {
+            return ComprehensionOperations.slice(
                     now, IterationSources.runs(now, source), index -> Terms.lt(Terms.integer(0), index));
         }
     }
@@ -83,7 +83,7 @@ final class IteratorMeanings {
         return Val.bool(
                 current(source).isPresent()
                         ? Literal.TRUE
-                        : ElementRangeOperations.exists(call, IterationSources.runs(call, source)));
+                        : ComprehensionOperations.exists(call, IterationSources.runs(call, source)));
     }
 
     private static Val next(Call call) {
@@ -91,8 +91,8 @@ final class IteratorMeanings {
         if (current(source).isPresent()) {
             return current(source).get().element;
         }
-        List<ElementRange> runs = IterationSources.runs(call, source);
-        Val first = ElementRangeOperations.requireFirst(call, runs);
+        List<ElementComprehension> runs = IterationSources.runs(call, source);
+        Val first = ComprehensionOperations.requireFirst(call, runs);
         if (runs.stream()
                         .allMatch(
                                 run -> run.domain().isOrdered() && run.domain().isOfProcesses())

@@ -5,7 +5,7 @@ import dev.earshot.verifier.bytecode.folds.FoldDomain;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Conditionals;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -82,16 +82,16 @@ final class ListMeanings {
             case "sort/1" ->
                 replace(
                         call,
-                        ElementRangeOperations.sorted(
+                        ComprehensionOperations.sorted(
                                 ViewInvalidation.without(call, self),
                                 IterationSources.runs(call, self),
                                 call.argument(1)));
             case "removeIf/1" -> {
                 // refuses a test with effects, before the search for the result can apply them
-                List<ElementRange> kept = ElementRangeOperations.flatMap(
+                List<ElementComprehension> kept = ComprehensionOperations.flatMap(
                         ViewInvalidation.without(call, self), IterationSources.runs(call, self), (inner, it) -> {
                             Term goes = inner.holds(Predicate.class, call.argument(1), inner.path(), it);
-                            return List.of(ElementRange.of(Terms.not(goes), it));
+                            return List.of(ElementComprehension.of(Terms.not(goes), it));
                         });
                 Val found = JdkModelInliner.of(call.named("anyMatch"), StreamModel.class);
                 replace(call, kept);
@@ -101,25 +101,25 @@ final class ListMeanings {
         };
     }
 
-    static Val replace(Call call, List<ElementRange> runs) {
+    static Val replace(Call call, List<ElementComprehension> runs) {
         SymbolicHeap.write(call, call.nonNull(0), new Val.Sequence(runs));
         return Val.Poison.WORD;
     }
 
     private static Term size(Call call, Val list) {
         return SymbolicHeap.read(call, list) instanceof Val.Sequence
-                ? ElementRangeOperations.count(call, IterationSources.runs(call, list))
+                ? ComprehensionOperations.count(call, IterationSources.runs(call, list))
                 : SymbolicHeap.keyed(call, list).extent();
     }
 
     static Val get(Call call, Val list, Term index) {
         if (SymbolicHeap.read(call, list) instanceof Val.Sequence) {
-            List<ElementRange> runs = IterationSources.runs(call, list);
+            List<ElementComprehension> runs = IterationSources.runs(call, list);
             if (!runs.stream()
                     .allMatch(run -> run.isSingle()
                             && run.element() instanceof Val.Data
                             && run.element().isSet().equals(Literal.TRUE))) {
-                return ElementRangeOperations.get(call, runs, index);
+                return ComprehensionOperations.get(call, runs, index);
             }
             return get(call, asData(call, new Val.Sequence(runs)), index);
         }
@@ -201,7 +201,8 @@ final class ListMeanings {
         if (!element.isReference() || !isIndexed(call, self)) {
             return append(
                     call,
-                    new Val.Sequence(List.of(ElementRange.of(Literal.TRUE, IterationSources.element(call, element)))));
+                    new Val.Sequence(
+                            List.of(ElementComprehension.of(Literal.TRUE, IterationSources.element(call, element)))));
         }
         Datum.Keyed list = SymbolicHeap.keyed(call, self);
         SymbolicHeap.write(
@@ -218,10 +219,11 @@ final class ListMeanings {
         Val self = call.argument(0);
         boolean isQueue =
                 isIndexed(call, self) && SymbolicHeap.keyed(call, self).origin().isQueue();
-        List<ElementRange> added = IterationSources.runs(isQueue ? ViewInvalidation.without(call, self) : call, more);
+        List<ElementComprehension> added =
+                IterationSources.runs(isQueue ? ViewInvalidation.without(call, self) : call, more);
         Val content;
         if (SymbolicHeap.read(call, self) instanceof Val.Sequence list) {
-            content = new Val.Sequence(ElementRangeOperations.concat(list.runs(), added));
+            content = new Val.Sequence(ComprehensionOperations.concat(list.runs(), added));
         } else {
             content = new Val.Data(concat(
                     SymbolicHeap.keyed(call, self),
@@ -230,7 +232,7 @@ final class ListMeanings {
                             : SymbolicHeap.keyed(call, new Val.Sequence(added))));
         }
         SymbolicHeap.write(call, self, content, key -> Literal.FALSE);
-        return Val.bool(ElementRangeOperations.exists(call, added));
+        return Val.bool(ComprehensionOperations.exists(call, added));
     }
 
     static boolean isIndexed(Call call, Val value) {
@@ -248,7 +250,7 @@ final class ListMeanings {
         Set<Object> marks = SymbolicHeap.ownership(call).marksOfSublist(call, self);
         if (SymbolicHeap.read(call, self) instanceof Val.Sequence) {
             return new Val.Sequence(
-                    ElementRangeOperations.slice(
+                    ComprehensionOperations.slice(
                             call,
                             IterationSources.runs(call, self),
                             index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))),
@@ -285,7 +287,7 @@ final class ListMeanings {
         }
         Datum.Keyed list = SymbolicCollections.empty(List.class)
                 .from(Datum.Origin.of(List.class).sharedWith(sequence.sharers()));
-        for (ElementRange each : IterationSources.runs(call, value)) {
+        for (ElementComprehension each : IterationSources.runs(call, value)) {
             if (each.element() instanceof Val.Poison) {
                 return each.element();
             }
@@ -293,34 +295,34 @@ final class ListMeanings {
             if (present instanceof Datum.Nothing) {
                 continue;
             }
-            ElementRange run = new ElementRange(each.domain(), new Val.Data(present));
+            ElementComprehension run = new ElementComprehension(each.domain(), new Val.Data(present));
             Datum.Keyed part = SymbolicCollections.empty(List.class);
             Val element = run.isSingle()
                     ? run.element()
-                    : ElementRangeOperations.first(
+                    : ComprehensionOperations.first(
                             call,
-                            ElementRangeOperations.slice(
+                            ComprehensionOperations.slice(
                                     call,
                                     List.of(run),
                                     index -> Terms.eq(index, part.variables().get(0))));
-            list = concat(list, part.with(ElementRangeOperations.count(call, List.of(run)), call.datum(element)));
+            list = concat(list, part.with(ComprehensionOperations.count(call, List.of(run)), call.datum(element)));
         }
         return SymbolicHeap.immutable(list);
     }
 
-    static List<ElementRange> indices(Datum.Keyed list) {
-        return IntervalRanges.of(ZERO, list.extent())
+    static List<ElementComprehension> indices(Datum.Keyed list) {
+        return IntervalComprehensions.of(ZERO, list.extent())
                 .orElseThrow(() ->
                         new Unreadable("a list or array may be longer than n(); use a length of n() or a constant"));
     }
 
     /** The elements of an indexed list or an array, boxed. */
-    static List<ElementRange> runs(Datum.Keyed list) {
+    static List<ElementComprehension> runs(Datum.Keyed list) {
         if (list.value() instanceof Datum.Nothing) {
             return List.of();
         }
         return indices(list).stream()
-                .map(run -> new ElementRange(
+                .map(run -> new ElementComprehension(
                         run.domain(), new Val.Data(SymbolicCollections.at(list, Numbers.asInt(run.element())))))
                 .toList();
     }

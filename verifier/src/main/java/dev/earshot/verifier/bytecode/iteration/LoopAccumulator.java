@@ -122,17 +122,17 @@ final class LoopAccumulator {
         if (datum instanceof Datum.Members members) {
             Var element = members.element().renewed();
             return new Datum.Members(
-                    element, symbol(Sort.BOOL, ElementRangeOperations.concat(keys, List.of(element)), guard));
+                    element, symbol(Sort.BOOL, ComprehensionOperations.concat(keys, List.of(element)), guard));
         }
         if (datum instanceof Datum.Table table) {
             Var key = table.key().renewed();
             return new Datum.Table(
-                    key, lift(table.content(), ElementRangeOperations.concat(keys, List.of(key)), guard));
+                    key, lift(table.content(), ComprehensionOperations.concat(keys, List.of(key)), guard));
         }
         if (datum instanceof Datum.Keyed keyed && !MapEntryMeanings.isMark(keyed)) {
             Datum.Keyed apart = SymbolicCollections.over(
                     keyed, SymbolicCollections.pattern(keyed.key(), SymbolicCollections.NOTHING));
-            List<Var> entry = ElementRangeOperations.concat(keys, apart.variables());
+            List<Var> entry = ComprehensionOperations.concat(keys, apart.variables());
             if (!keyed.origin().isIndexed()) {
                 Term has = symbol(Sort.BOOL, entry, guard);
                 return apart.with(has, lift(apart.value(), entry, Terms.and(guard, has)));

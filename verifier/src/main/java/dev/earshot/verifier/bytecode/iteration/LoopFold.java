@@ -11,7 +11,7 @@ import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Ranges;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.SequencePartField;
@@ -52,7 +52,7 @@ final class LoopFold {
     private final Call call;
     private final Machine machine;
     private final Map<Object, Val> before;
-    private final ElementRange run;
+    private final ElementComprehension run;
     private final FoldDomain domain;
     private final Body body;
     private final FirstElementEncoder picks;
@@ -65,11 +65,11 @@ final class LoopFold {
     /** What holds of the iteration that was read last, unless it throws. */
     private Term survived = Literal.TRUE;
 
-    private LoopFold(Call call, ElementRange run, Body body) {
+    private LoopFold(Call call, ElementComprehension run, Body body) {
         this.call = call;
         this.machine = call.machine();
         this.before = call.heap();
-        this.run = ElementRangeOperations.entered(call, run);
+        this.run = ComprehensionOperations.entered(call, run);
         this.domain = this.run.domain();
         this.body = body;
         this.picks = MailboxOperatorFactory.picks(call);
@@ -78,7 +78,7 @@ final class LoopFold {
     }
 
     /** Where the iterations lead from the state that is the heap of the call. */
-    static Loop.Outcome over(Call call, ElementRange run, Body body) {
+    static Loop.Outcome over(Call call, ElementComprehension run, Body body) {
         return new LoopFold(call, run, body).read();
     }
 
@@ -345,7 +345,7 @@ final class LoopFold {
                         .anyMatch(key -> !next(step, key).equals(state.get(key))
                                 && !(counters.containsKey(key)
                                         ? next(step, key) instanceof Val.Gathered
-                                        : ElementRangeOperations.isData(next(step, key))))) {
+                                        : ComprehensionOperations.isData(next(step, key))))) {
             machine.forget(refused);
             machine.target.forget(start);
             return false;

@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -137,12 +137,12 @@ final class LoopReader {
         int stride = Terms.add(remaining, index).free().contains(index) ? -1 : 1;
         Term end = Terms.add(index, Terms.mul(stride, remaining));
         Term one = Terms.integer(1);
-        Optional<List<ElementRange>> range = end.free().contains(index)
+        Optional<List<ElementComprehension>> range = end.free().contains(index)
                 ? Optional.empty()
                 : stride > 0
-                        ? IntervalRanges.of(start, end)
-                        : IntervalRanges.of(Terms.add(end, one), Terms.add(start, one))
-                                .map(ElementRangeOperations::reversed);
+                        ? IntervalComprehensions.of(start, end)
+                        : IntervalComprehensions.of(Terms.add(end, one), Terms.add(start, one))
+                                .map(ComprehensionOperations::reversed);
         if (range.isEmpty()) {
             return false;
         }
@@ -191,8 +191,8 @@ final class LoopReader {
         }
     }
 
-    private void fold(List<ElementRange> runs, LoopFold.Body body) {
-        for (ElementRange run : runs) {
+    private void fold(List<ElementComprehension> runs, LoopFold.Body body) {
+        for (ElementComprehension run : runs) {
             if (!reached.equals(Literal.FALSE) && !run.domain().member().equals(Literal.FALSE)) {
                 onIteration.run();
                 follow(run.isSingle() ? once(run, body) : LoopFold.over(here(), run, body));
@@ -200,7 +200,7 @@ final class LoopReader {
         }
     }
 
-    private Loop.Outcome once(ElementRange run, LoopFold.Body body) {
+    private Loop.Outcome once(ElementComprehension run, LoopFold.Body body) {
         Term isThere = run.domain().member();
         Loop.Outcome outcome = body.iterate(state, run.element(), here().path().when(isThere));
         Map<FlowNode, Loop.Way> left = new LinkedHashMap<>(outcome.exits());

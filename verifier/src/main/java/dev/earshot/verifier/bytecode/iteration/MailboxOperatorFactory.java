@@ -44,7 +44,7 @@ public final class MailboxOperatorFactory implements FirstElementEncoder.Operato
 
     @Override
     public MailboxOperatorFactory within(List<Var> variables) {
-        return new MailboxOperatorFactory(call, ElementRangeOperations.concat(around, variables));
+        return new MailboxOperatorFactory(call, ComprehensionOperations.concat(around, variables));
     }
 
     @Override

@@ -10,7 +10,7 @@ import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
 import dev.earshot.verifier.bytecode.models.SortedModel;
 import dev.earshot.verifier.bytecode.values.Describe;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -35,7 +35,7 @@ final class SetAndMapMeanings {
     /** The keys, values or entries of a map. */
     record View(Val map, String part, boolean isReadOnly) implements IterationSources.LazyElements {
         @Override
-        public List<ElementRange> runs(Call now) {
+        public List<ElementComprehension> runs(Call now) {
             return SetAndMapMeanings.runs(now, map, part, false);
         }
     }
@@ -82,10 +82,10 @@ final class SetAndMapMeanings {
             case "keySet/0", "values/0", "entrySet/0" ->
                 IterationSources.view(method.getReturnType(), new View(self, call.name(), false));
             case "first/0", "firstKey/0" ->
-                ElementRangeOperations.requireFirst(call, IterationSources.runs(call, self));
+                ComprehensionOperations.requireFirst(call, IterationSources.runs(call, self));
             case "last/0", "lastKey/0" ->
-                ElementRangeOperations.requireFirst(
-                        call, ElementRangeOperations.reversed(IterationSources.runs(call, self)));
+                ComprehensionOperations.requireFirst(
+                        call, ComprehensionOperations.reversed(IterationSources.runs(call, self)));
             case "merge/3", "compute/2", "computeIfAbsent/2", "computeIfPresent/2" -> withFunction(call, method);
             case "getOrDefault/2", "firstEntry/0", "lastEntry/0" ->
                 JdkModelInliner.call(call, MapModel.class, call.name(), call.arguments());
@@ -187,7 +187,7 @@ final class SetAndMapMeanings {
     /** What the code gives for each member of the domain. If it always fails, an obligation says that there is none. */
     static Datum element(Call call, FoldDomain domain, Function<Call, Val> code) {
         try {
-            return ElementRangeOperations.purely(call, domain, inner -> {
+            return ComprehensionOperations.purely(call, domain, inner -> {
                 int refused = call.refusals().mark();
                 Val result = code.apply(inner);
                 return call.refusals().mark() != refused
@@ -233,7 +233,7 @@ final class SetAndMapMeanings {
                 ? of.map
                 : searched;
         Val content = SymbolicHeap.read(call, owner);
-        ElementRangeOperations.flatMap(call, IterationSources.runs(call, elements), (inner, element) -> {
+        ComprehensionOperations.flatMap(call, IterationSources.runs(call, elements), (inner, element) -> {
             if (present(inner, element) instanceof Val.Data key) {
                 requireKey(
                         inner,
@@ -247,16 +247,16 @@ final class SetAndMapMeanings {
         });
     }
 
-    static List<ElementRange> runs(Call call, Val map, String part, boolean isOfIterator) {
+    static List<ElementComprehension> runs(Call call, Val map, String part, boolean isOfIterator) {
         if (SymbolicHeap.read(call, map) instanceof Val.Poison) {
-            return List.of(ElementRange.of(Literal.TRUE, Val.Poison.WORD));
+            return List.of(ElementComprehension.of(Literal.TRUE, Val.Poison.WORD));
         }
         Datum.Keyed keyed =
                 apart(part.equals("keySet") ? SymbolicHeap.keyed(call, map) : SymbolicHeap.shallow(call, map));
         if (keyed.extent().equals(Literal.FALSE)) {
             return List.of();
         }
-        ElementRange run = run(keyed, part, MapEntryMeanings.mark(call, map, isOfIterator));
+        ElementComprehension run = run(keyed, part, MapEntryMeanings.mark(call, map, isOfIterator));
         return List.of(run.as(run.domain().reduced()));
     }
 
@@ -264,7 +264,7 @@ final class SetAndMapMeanings {
         return SymbolicCollections.over(keyed, SymbolicCollections.pattern(keyed.key(), SymbolicCollections.NOTHING));
     }
 
-    private static ElementRange run(Datum.Keyed keyed, String part, Datum mark) {
+    private static ElementComprehension run(Datum.Keyed keyed, String part, Datum mark) {
         ElementOrder order = ElementOrder.UNKNOWN;
         if (keyed.origin().isSorted() && keyed.key() instanceof Datum.Atom key) {
             order = order.sortedBy(List.of(new ElementOrder.Key(
@@ -273,7 +273,7 @@ final class SetAndMapMeanings {
         Datum element = part.equals("keySet")
                 ? keyed.key()
                 : part.equals("values") ? keyed.value() : MapEntryMeanings.of(keyed.key(), keyed.value(), mark);
-        return new ElementRange(
+        return new ElementComprehension(
                 new FoldDomain(keyed.variables(), keyed.has(), List.of(), order), new Val.Data(element));
     }
 
@@ -299,11 +299,11 @@ final class SetAndMapMeanings {
 
     static Val removeIf(Call call, View view) {
         Datum.Keyed keyed = apart(SymbolicHeap.keyed(call, view.map));
-        ElementRange run = run(keyed, view.part, MapEntryMeanings.FIXED);
+        ElementComprehension run = run(keyed, view.part, MapEntryMeanings.FIXED);
         Val test = call.nonNull(1);
         Term goes = keyed.extent().equals(Literal.FALSE)
                 ? Literal.FALSE
-                : ElementRangeOperations.purely(
+                : ComprehensionOperations.purely(
                         ViewInvalidation.without(call, view.map),
                         run.domain(),
                         inner -> inner.holds(Predicate.class, test, inner.path(), run.element()));
@@ -331,7 +331,7 @@ final class SetAndMapMeanings {
         Equality.requireBuiltIn(call, a.value(), "leave that equals out");
         Equality.requireBuiltIn(call, b.value(), "leave that equals out");
         FoldDomain keys = FoldDomain.unordered(a.variables(), a.has());
-        Term same = ElementRangeOperations.purely(
+        Term same = ComprehensionOperations.purely(
                 call,
                 keys.where(b.has()),
                 inner -> Equality.nullSafe(inner, new Val.Data(a.value()), new Val.Data(b.value())));

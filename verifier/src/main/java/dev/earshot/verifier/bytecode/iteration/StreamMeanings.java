@@ -6,7 +6,7 @@ import dev.earshot.verifier.bytecode.interpretation.Lambdas;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.models.StreamModel;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -55,7 +55,7 @@ final class StreamMeanings {
     /** Elements that the JDK knows to be in natural order. Its {@code distinct} then compares only neighbours. */
     private record Sorted(IterationSources.LazyElements elements) implements IterationSources.LazyElements {
         @Override
-        public List<ElementRange> runs(Call now) {
+        public List<ElementComprehension> runs(Call now) {
             return elements.runs(now);
         }
     }
@@ -99,7 +99,7 @@ final class StreamMeanings {
                 Val second = IteratorMeanings.take(call, call.argument(1));
                 yield IterationSources.view(
                         Iterable.class,
-                        now -> ElementRangeOperations.concat(
+                        now -> ComprehensionOperations.concat(
                                 IterationSources.runs(now, first), IterationSources.runs(now, second)));
             }
             case "range", "rangeClosed" -> range(call, method);
@@ -111,7 +111,7 @@ final class StreamMeanings {
     private static Val range(Call call, Method method) {
         Term last = Terms.integer(call.name().equals("range") ? 0 : 1);
         return new Val.Sequence(
-                IntervalRanges.of(call.term(0, Sort.INT), Terms.add(call.term(1, Sort.INT), last))
+                IntervalComprehensions.of(call.term(0, Sort.INT), Terms.add(call.term(1, Sort.INT), last))
                         .filter(runs -> method.getDeclaringClass() == IntStream.class)
                         .orElseThrow(
                                 () -> call.refusal(
@@ -145,7 +145,7 @@ final class StreamMeanings {
     }
 
     private static Val single(Term condition, Val element) {
-        return new Val.Sequence(List.of(ElementRange.of(condition, element)));
+        return new Val.Sequence(List.of(ElementComprehension.of(condition, element)));
     }
 
     static Val operate(Call call, Method method) {
@@ -156,28 +156,30 @@ final class StreamMeanings {
         return switch (call.name()) {
             case "boxed", "sequential", "iterator" -> IteratorMeanings.open(call, method.getReturnType(), source);
             case "filter" ->
-                each((inner, result, element) -> List.of(ElementRange.of(inner.term(result, Sort.BOOL), element)));
+                each((inner, result, element) ->
+                        List.of(ElementComprehension.of(inner.term(result, Sort.BOOL), element)));
             case "map", "mapToObj", "mapToInt", "mapToLong" ->
                 each((inner, result, element) ->
-                        List.of(ElementRange.of(Literal.TRUE, IterationSources.element(inner, result))));
+                        List.of(ElementComprehension.of(Literal.TRUE, IterationSources.element(inner, result))));
             case "flatMap", "flatMapToInt" ->
                 each((inner, result, element) -> IterationSources.runs(inner, IteratorMeanings.take(inner, result)));
-            case "distinct" -> stage((now, runs) -> ElementRangeOperations.distinct(now, runs, isSorted()));
+            case "distinct" -> stage((now, runs) -> ComprehensionOperations.distinct(now, runs, isSorted()));
             case "sorted" -> {
                 Val comparator = call.arguments().size() == 1 ? Val.Data.NULL : call.nonNull(1);
-                yield stage((now, runs) -> ElementRangeOperations.sorted(now, runs, comparator));
+                yield stage((now, runs) -> ComprehensionOperations.sorted(now, runs, comparator));
             }
             case "limit", "skip" -> {
                 Term length = call.term(1, Sort.INT);
                 call.require(
                         Terms.le(Terms.integer(0), length),
                         "the length is not negative where " + call.name() + "(…) is called");
-                yield stage((now, runs) -> ElementRangeOperations.slice(
+                yield stage((now, runs) -> ComprehensionOperations.slice(
                         now,
                         runs,
                         index -> call.name().equals("skip") ? Terms.le(length, index) : Terms.lt(index, length)));
             }
-            case "count" -> Val.of(ElementRangeOperations.count(call, IterationSources.runs(call, source)), long.class);
+            case "count" ->
+                Val.of(ComprehensionOperations.count(call, IterationSources.runs(call, source)), long.class);
             case "toArray" -> {
                 if (!method.getReturnType().getComponentType().isPrimitive()) {
                     throw new Unreadable("toArray of objects; use toList()", "toArray");
@@ -193,7 +195,7 @@ final class StreamMeanings {
                         "findFirst",
                         IterationSources.view(
                                 Iterable.class,
-                                now -> ElementRangeOperations.unordered(IterationSources.runs(now, source))));
+                                now -> ComprehensionOperations.unordered(IterationSources.runs(now, source))));
             case "sum" ->
                 JdkModelInliner.call(
                         call,
@@ -227,30 +229,30 @@ final class StreamMeanings {
     }
 
     private interface Replacement {
-        List<ElementRange> of(Call call, Val result, Val element);
+        List<ElementComprehension> of(Call call, Val result, Val element);
     }
 
     /** A stage that replaces each element, given what the function of the call makes of it. */
     private Val each(Replacement replacement) {
         Boxing function = new Boxing(method.getParameterTypes()[0], call.nonNull(1));
-        return stage((now, runs) -> ElementRangeOperations.flatMap(now, runs, (inner, element) -> {
+        return stage((now, runs) -> ComprehensionOperations.flatMap(now, runs, (inner, element) -> {
             Val result = function.apply(inner, List.of(element));
             return result instanceof Val.Poison
-                    ? List.of(ElementRange.of(Literal.TRUE, Val.Poison.WORD))
+                    ? List.of(ElementComprehension.of(Literal.TRUE, Val.Poison.WORD))
                     : replacement.of(inner, result, element);
         }));
     }
 
-    private Val stage(BiFunction<Call, List<ElementRange>, List<ElementRange>> change) {
+    private Val stage(BiFunction<Call, List<ElementComprehension>, List<ElementComprehension>> change) {
         IterationSources.LazyElements elements = now -> {
-            List<ElementRange> runs = IterationSources.runs(now, source);
+            List<ElementComprehension> runs = IterationSources.runs(now, source);
             try {
                 return runs.stream().anyMatch(run -> run.element() instanceof Val.Poison)
                         ? runs
                         : change.apply(call.in(now.heap()).on(now.path()), runs);
             } catch (Unreadable problem) {
                 call.refusals().add(call.site(), problem);
-                return List.of(ElementRange.of(Literal.TRUE, Val.Poison.WORD));
+                return List.of(ElementComprehension.of(Literal.TRUE, Val.Poison.WORD));
             }
         };
         return IteratorMeanings.open(

@@ -2,7 +2,7 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.folds.LinearArithmeticProver;
 import dev.earshot.verifier.bytecode.interpretation.Call;
-import dev.earshot.verifier.bytecode.values.ElementRange;
+import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
@@ -64,9 +64,10 @@ final class ViewInvalidation {
         if (!collection.isReference() || SymbolicHeap.read(call, collection) instanceof Val.Poison) {
             return source;
         }
-        List<ElementRange> fixed = isIterator && view != null && !view.part().equals("values")
-                ? SetAndMapMeanings.runs(call, collection, view.part(), true)
-                : null;
+        List<ElementComprehension> fixed =
+                isIterator && view != null && !view.part().equals("values")
+                        ? SetAndMapMeanings.runs(call, collection, view.part(), true)
+                        : null;
         Val token = token(call, collection, fixed == null ? null : SymbolicHeap.keyed(call, collection));
         return IterationSources.view(Iterable.class, now -> {
             SymbolicHeap.read(now, token);

@@ -16,7 +16,7 @@ public final class Meanings {
 
     static {
         ProcessMeanings.tell(Meanings::add);
-        SequenceMeanings.tell(Meanings::add);
+        SequentialCompositionMeanings.tell(Meanings::add);
         MailboxMeanings.tell(Meanings::add);
         GlobalMeanings.tell(Meanings::add);
         PidMeanings.tell(Meanings::add);

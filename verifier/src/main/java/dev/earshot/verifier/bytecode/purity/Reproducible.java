@@ -238,7 +238,7 @@ public final class Reproducible {
         boolean asksForClass = call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;");
         Class<?> owner = asksForClass ? Object.class : ClassFiles.load(call.owner, code.owner());
         if (!isRead(owner)) {
-            if (ApiCallRules.FUNCTIONS.contains(owner)) {
+            if (ApiPurityRules.FUNCTIONS.contains(owner)) {
                 throw changing("a call of a claim or condition", call.name);
             }
             requireLiteral(owner, call.name);
@@ -290,14 +290,14 @@ public final class Reproducible {
 
     private void ofModel(Class<?> owner, MethodInsnNode call, ClassFiles.Code code, Site site) {
         if (call.name.equals("<init>")) {
-            if (!ApiCallRules.isConstructible(owner)) {
+            if (!ApiPurityRules.isConstructible(owner)) {
                 throw changing("a new " + owner.getSimpleName(), owner.getSimpleName());
             }
             return;
         }
         Method method = files.method(owner, call.name, call.desc);
         runs(method, site);
-        ApiCallRules.calledFunctions(method).forEach(function -> lambdas.called(function, call, code));
+        ApiPurityRules.calledFunctions(method).forEach(function -> lambdas.called(function, call, code));
     }
 
     /** Names are asked for only where all classes are literals, which the virtual machine does not make. */
@@ -316,7 +316,7 @@ public final class Reproducible {
             throw changing("the native method " + method.getName(), method.getName());
         } else if (isRead(owner) && !Modifier.isAbstract(method.getModifiers())) {
             add(files.code(method), site);
-        } else if (!isRead(owner) && !(ClassFiles.isOfModel(owner) && ApiCallRules.isSame(method))) {
+        } else if (!isRead(owner) && !(ClassFiles.isOfModel(owner) && ApiPurityRules.isSame(method))) {
             requireSame(
                     owner,
                     method.getName(),

@@ -14,7 +14,7 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * The lambdas of the {@link ApiCallRules#FUNCTIONS} that are made where constants are computed. Most are claims, which do
+ * The lambdas of the {@link ApiPurityRules#FUNCTIONS} that are made where constants are computed. Most are claims, which do
  * not run there. One needs inspection once a call is seen that may run it.
  */
 @NullMarked
@@ -36,7 +36,7 @@ final class StoredLambdas {
                 && arguments[FLAGS] instanceof Integer flags
                 && (flags & LambdaMetafactory.FLAG_MARKERS) != 0;
         boolean isKept = !hasOtherTypes
-                && ApiCallRules.FUNCTIONS.stream().map(Type::getType).anyMatch(typeOf(lambda.instruction())::equals);
+                && ApiPurityRules.FUNCTIONS.stream().map(Type::getType).anyMatch(typeOf(lambda.instruction())::equals);
         if (isKept) {
             all.add(lambda);
         }

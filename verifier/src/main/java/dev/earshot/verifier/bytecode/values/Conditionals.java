@@ -52,7 +52,7 @@ public final class Conditionals {
             return joined == null ? clash(a, b) : new Val.Data(joined);
         }
         if (a instanceof Val.Sequence left && b instanceof Val.Sequence right) {
-            return new Val.Sequence(ElementRange.join(condition, left.runs(), right.runs()), left.sharers())
+            return new Val.Sequence(ElementComprehension.join(condition, left.runs(), right.runs()), left.sharers())
                     .sharedWith(right.sharers());
         }
         if (a.isReference() || b.isReference() || a instanceof Val.Sequence || b instanceof Val.Sequence) {

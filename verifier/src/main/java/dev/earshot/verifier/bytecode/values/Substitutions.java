@@ -34,7 +34,7 @@ public final class Substitutions {
         if (value instanceof Val.Sequence sequence) {
             return new Val.Sequence(
                     sequence.runs().stream()
-                            .map(run -> new ElementRange(run.domain().map(change), map(run.element(), change)))
+                            .map(run -> new ElementComprehension(run.domain().map(change), map(run.element(), change)))
                             .toList(),
                     sequence.sharers());
         }

@@ -182,13 +182,13 @@ public sealed interface Val {
     record Global(View view) implements Val {}
 
     /** A list whose length need not be known. One that shows another list or an array has the sharers of that. */
-    record Sequence(List<ElementRange> runs, Set<Object> sharers) implements Val {
+    record Sequence(List<ElementComprehension> runs, Set<Object> sharers) implements Val {
         /** Copies the list. */
         public Sequence {
             runs = List.copyOf(runs);
         }
 
-        public Sequence(List<ElementRange> runs) {
+        public Sequence(List<ElementComprehension> runs) {
             this(runs, Set.of());
         }
 

@@ -151,7 +151,7 @@ public final class InvariantSearch {
         try (InductionChecker induction =
                 new InductionChecker(session, prover, groups, grammar.landmarks.carried, budget)) {
             SupportingLemmaFinder supporter = new SupportingLemmaFinder(grammar, examples, induction, budget);
-            InitialLemmas stock = new InitialLemmas(
+            SeedLemmas stock = new SeedLemmas(
                     grammar, new ConjectureGenerator(system, parts, grammar), induction, examples, supporter);
             ProofGraph graph = new ProofGraph(induction, examples, supporter, stock, progress);
             InvariantSearch search = new InvariantSearch(induction, graph, budget);

@@ -42,7 +42,7 @@ final class ProofGraph {
     /** The lemmas of the proofs that are finished. */
     private final Set<CandidateLemma.AtPoint> proved = new LinkedHashSet<>();
 
-    private final InitialLemmas stock;
+    private final SeedLemmas stock;
 
     /** A conjecture is probably true, so it gets the prover's long attempts, until those have failed once. */
     private boolean isPatient = true;
@@ -51,7 +51,7 @@ final class ProofGraph {
             InductionChecker induction,
             ReachableStateSamples examples,
             SupportingLemmaFinder supporter,
-            InitialLemmas stock,
+            SeedLemmas stock,
             Workers.Told progress) {
         this.induction = induction;
         this.examples = examples;

@@ -1,0 +1,145 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.bytecode.ClosingRule;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.crosscheck.CheckResults;
+import dev.earshot.verifier.crosscheck.CrossCheckRunner;
+import dev.earshot.verifier.crosscheck.ProofsToCheck;
+import dev.earshot.verifier.crosscheck.ReadProtocol;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.smt.Certificate;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.store.TaskResultCache;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+
+/**
+ * One verification, from the class files to the report. {@link #run} lists its stages.
+ *
+ * @param <P> the processes
+ */
+final class VerificationPipeline<P extends RoundProcess<?, ?>> {
+    private final Protocol<P> protocol;
+    private final Set<String> asked;
+    private final VerificationBackend.Setup setup;
+    private final VerificationScheduler scheduler;
+    private final TaskResultCache results;
+    private final ReportAssembler<P> reports;
+    private final boolean isPart;
+
+    /** The proofs for a second solver. A sequence shares this map with its parts, and has all of them checked. */
+    private final Map<ProofObligation, Certificate> certificates;
+
+    /** A verification of these claims, or of all if none is named. */
+    VerificationPipeline(
+            Protocol<P> protocol, Set<String> asked, VerificationBackend.Setup setup, VerificationScheduler scheduler) {
+        this(protocol, asked, setup, scheduler, false, new LinkedHashMap<>());
+    }
+
+    private VerificationPipeline(
+            Protocol<P> protocol,
+            Set<String> asked,
+            VerificationBackend.Setup setup,
+            VerificationScheduler scheduler,
+            boolean isPart,
+            Map<ProofObligation, Certificate> certificates) {
+        this.protocol = protocol;
+        this.asked = asked;
+        this.setup = setup;
+        this.scheduler = scheduler;
+        this.results = results(setup, scheduler);
+        this.reports = new ReportAssembler<>(protocol, asked, setup, scheduler, isPart);
+        this.isPart = isPart;
+        this.certificates = certificates;
+    }
+
+    /** The store as one verification sees it: nothing is stored once a task may have been cut short. */
+    static TaskResultCache results(VerificationBackend.Setup setup, VerificationScheduler scheduler) {
+        return new TaskResultCache(setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0);
+    }
+
+    /**
+     * Runs the stages.
+     *
+     * @throws AssertionError if a cross-check finds a fault of Earshot
+     */
+    Report run() {
+        // 1. Read the class files into a transition system, or refuse them.
+        List<ClosingRule> rules = new ArrayList<>();
+        Reading reading = read(rules);
+        if (reading.system().isEmpty()) {
+            return reports.ofRefusedCode(reading);
+        }
+
+        // 2. Add the proofs of a sequence's parts, and auxiliary invariants.
+        ProofModel<P> model = ProofModel.of(
+                new ReadProtocol<>(protocol, reading, setup, results, scheduler), rules, asked, this::verifyPart);
+
+        CrossCheckRunner checks = new CrossCheckRunner(model.subject());
+        try {
+            // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
+            ProofAttempt<P> attempt = new ProofStages<>(model, checks).run();
+
+            // 4. Derive a provisional verdict on each claim.
+            ProvisionalVerdicts provisional = ProvisionalVerdicts.of(attempt, checks);
+
+            // 5. Complete the cross-checks, which have begun beside the proofs.
+            CheckResults checked = checks.await(toCheck(attempt, provisional));
+
+            // 6. Let PROVED through only if they allow it.
+            ProofGate.FinalVerdicts verdicts = ProofGate.admit(provisional.claims(), checked);
+
+            return reports.of(model, attempt, provisional.notes(), checked, verdicts);
+        } catch (AssertionError error) {
+            throw checks.causeOf(error);
+        }
+    }
+
+    /** Reads the code, and loads the solver meanwhile. */
+    private Reading read(List<ClosingRule> rules) {
+        Future<Prover> loading = scheduler.workers().start(() -> {
+            results.prepare();
+            return scheduler.prover(setup.options().proving());
+        });
+        Reading reading = setup.reader().readWithRules(protocol, rules::add);
+        Workers.result(loading);
+        return reading;
+    }
+
+    private Report verifyPart(Protocol<?> part) {
+        VerificationBackend.Setup silent = new VerificationBackend.Setup(
+                setup.options(),
+                Progress.none(),
+                setup.reader(),
+                setup.store(),
+                setup.second(),
+                setup.inference(),
+                setup.lemmas());
+        return new VerificationPipeline<>(part, Set.of(), silent, scheduler, true, certificates).run();
+    }
+
+    private ProofsToCheck toCheck(ProofAttempt<P> attempt, ProvisionalVerdicts provisional) {
+        SystemProofs<P> proofs = attempt.proofs();
+        // beside a second solver no proof is from the store, so each has its certificate
+        setup.second().ifPresent(any -> certificates.putAll(proofs.decisions().certificates()));
+        return new ProofsToCheck(
+                proofs.context(),
+                proofs.decisions(),
+                provisional.proved(),
+                attempt.runs().broken(),
+                provisional.excludesRuns(),
+                isPart ? Optional.empty() : Optional.of(certificates));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.earshot.verifier.runs;
+
+import static dev.earshot.verifier.runs.RunSearchEngine.Kind.BOUNDED;
+import static dev.earshot.verifier.runs.RunSearchEngine.Kind.EXPLICIT;
+import static dev.earshot.verifier.runs.RunSearchEngine.Kind.SAMPLING;
+import static dev.earshot.verifier.runs.RunSearchFindings.Quality.ANY;
+import static dev.earshot.verifier.runs.RunSearchFindings.Quality.MINIMAL;
+import static dev.earshot.verifier.runs.RunSearchFindings.Quality.SMALLER;
+import static dev.earshot.verifier.runs.RunSearchFindings.Quality.WITNESS;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * A row of the table of searches: when it runs, with which engine, and what it asks.
+ *
+ * @param queries asks the engine nothing if the search is needless
+ */
+record RunSearchPlanEntry(
+        Stage stage,
+        RunSearchEngine.Kind engine,
+        RunSearchFindings.Quality quality,
+        BiConsumer<RunSearchQueries, RunSearchQueries.QueryRunner> queries) {
+    /** The moments of a verification at which runs are searched. */
+    enum Stage {
+        /** Beside the first proofs. */
+        FIRST,
+        /** After that, unless all is proved by then. */
+        UNCONFIRMED,
+        /** A proof resists, and small groups have no counterexample to it. */
+        RESISTING,
+        /** Small groups have counterexamples to obligations, or a run has cancelled the first proofs. */
+        SCREENED,
+        /** Obligations are open after their proofs. */
+        UNPROVED,
+        /** The costly searches for the same. */
+        LAST,
+        /** For a reachability claim. */
+        REACH,
+        /** The costly searches for it, once all obligations are proved. */
+        REACH_LAST,
+        /** For a termination with a start. */
+        START,
+        /** For an assumption that the enforced condition does not imply. */
+        ESCAPE
+    }
+
+    /** The rows of a stage run in this order, which is that of rising cost. */
+    static final List<RunSearchPlanEntry> TABLE = List.of(
+            new RunSearchPlanEntry(Stage.FIRST, EXPLICIT, MINIMAL, RunSearchQueries::firstPhases),
+            new RunSearchPlanEntry(Stage.UNCONFIRMED, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessRefuted),
+            new RunSearchPlanEntry(Stage.RESISTING, SAMPLING, ANY, RunSearchQueries::thoroughSample),
+            new RunSearchPlanEntry(Stage.SCREENED, BOUNDED, MINIMAL, RunSearchQueries::suspectGroup),
+            new RunSearchPlanEntry(Stage.SCREENED, EXPLICIT, MINIMAL, RunSearchQueries::stalledTerminations),
+            new RunSearchPlanEntry(Stage.SCREENED, EXPLICIT, MINIMAL, RunSearchQueries::screenedClaims),
+            new RunSearchPlanEntry(Stage.UNPROVED, EXPLICIT, MINIMAL, RunSearchQueries::unprovedInvariants),
+            new RunSearchPlanEntry(Stage.UNPROVED, SAMPLING, ANY, RunSearchQueries::briefSampleIfInDoubt),
+            new RunSearchPlanEntry(Stage.LAST, EXPLICIT, MINIMAL, RunSearchQueries::postponed),
+            new RunSearchPlanEntry(Stage.LAST, BOUNDED, MINIMAL, RunSearchQueries::openClaims),
+            new RunSearchPlanEntry(Stage.LAST, BOUNDED, MINIMAL, RunSearchQueries::throwingCode),
+            new RunSearchPlanEntry(Stage.LAST, BOUNDED, ANY, RunSearchQueries::phaseAfterRefutedInvariant),
+            new RunSearchPlanEntry(Stage.LAST, SAMPLING, ANY, RunSearchQueries::goalsOfRefutedInvariants),
+            new RunSearchPlanEntry(Stage.LAST, SAMPLING, ANY, RunSearchQueries::thoroughSampleIfInDoubt),
+            new RunSearchPlanEntry(Stage.LAST, BOUNDED, ANY, RunSearchQueries::sizeOfSampledRun),
+            new RunSearchPlanEntry(Stage.LAST, BOUNDED, SMALLER, RunSearchQueries::smallerRuns),
+            new RunSearchPlanEntry(Stage.REACH, EXPLICIT, WITNESS, RunSearchQueries::reachInSmallestGroups),
+            new RunSearchPlanEntry(Stage.REACH, SAMPLING, WITNESS, RunSearchQueries::reachByBriefSample),
+            new RunSearchPlanEntry(Stage.REACH_LAST, SAMPLING, WITNESS, RunSearchQueries::reachByThoroughSample),
+            new RunSearchPlanEntry(
+                    Stage.REACH_LAST, BOUNDED, WITNESS, (all, engine) -> all.solve(RunSearchQuery.Goal.REACH, engine)),
+            new RunSearchPlanEntry(Stage.REACH_LAST, EXPLICIT, WITNESS, RunSearchQueries::reachDeeply),
+            new RunSearchPlanEntry(
+                    Stage.START, BOUNDED, WITNESS, (all, engine) -> all.solve(RunSearchQuery.Goal.START, engine)),
+            new RunSearchPlanEntry(
+                    Stage.ESCAPE, BOUNDED, WITNESS, (all, engine) -> all.solve(RunSearchQuery.Goal.ESCAPE, engine)));
+}

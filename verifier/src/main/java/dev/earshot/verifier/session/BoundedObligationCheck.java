@@ -1,0 +1,168 @@
+package dev.earshot.verifier.session;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.Prover.Patience;
+import dev.earshot.verifier.smt.SmallGroups;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The cheap tasks that settle most obligations: a short attempt at the proof of each, and the bounded check, which
+ * searches small groups for a counterexample to all with the same premises.
+ * Each runs once, and neither depends on the other. Obligations with several alternatives have none.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class BoundedObligationCheck {
+    private final Prover prover;
+    private final VerificationScheduler scheduler;
+    private final Map<List<Labelled>, List<ProofObligation>> alike = new LinkedHashMap<>();
+    private final Memo<List<Labelled>, List<SmallGroups>> searched;
+    private final Map<ProofObligation, Glance> glances = new ConcurrentHashMap<>();
+
+    private record Glance(ProofSearch.Goal goal, long nanos) {}
+
+    /**
+     * Tasks that have not begun.
+     *
+     * @param least the smallest group that the constraints allow
+     */
+    public BoundedObligationCheck(
+            Prover prover, VerificationScheduler scheduler, List<ProofObligation> obligations, int least) {
+        this.prover = prover;
+        this.scheduler = scheduler;
+        for (ProofObligation obligation : obligations) {
+            if (obligation.alternatives().size() == 1) {
+                alike.computeIfAbsent(sequent(obligation).hypotheses(), any -> new ArrayList<>())
+                        .add(obligation);
+            }
+        }
+        this.searched = new Memo<>(premises -> prover.searched(sequents(premises), least));
+    }
+
+    private static Sequent sequent(ProofObligation obligation) {
+        return obligation.alternatives().get(0);
+    }
+
+    private List<ProofObligation> having(List<Labelled> premises) {
+        return alike.getOrDefault(premises, List.of());
+    }
+
+    private List<Sequent> sequents(List<Labelled> premises) {
+        return having(premises).stream().map(BoundedObligationCheck::sequent).toList();
+    }
+
+    /** The goals that are searched together with that of an obligation, itself among them. */
+    public List<Labelled> searchedWith(ProofObligation obligation) {
+        return sequents(sequent(obligation).hypotheses()).stream()
+                .map(Sequent::goal)
+                .toList();
+    }
+
+    /** The search of its small groups, which is done now unless it was. */
+    public Optional<SmallGroups> small(ProofObligation obligation) {
+        if (obligation.alternatives().size() != 1) {
+            return Optional.empty();
+        }
+        List<Labelled> premises = sequent(obligation).hypotheses();
+        return Optional.of(searched.of(premises).get(having(premises).indexOf(obligation)));
+    }
+
+    /**
+     * By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. All that
+     * have the premises of a wanted one are searched, so the result is the same whichever that is.
+     */
+    public Map<ProofObligation, Integer> refuted(Predicate<ProofObligation> wanted) {
+        Map<List<ProofObligation>, Future<?>> tasks = new LinkedHashMap<>();
+        for (List<ProofObligation> group : alike.values()) {
+            if (group.stream().anyMatch(wanted)) {
+                ProofObligation last = group.get(group.size() - 1);
+                tasks.put(group, scheduler.first("small groups: " + last.name(), () -> small(last)));
+            }
+        }
+        Map<ProofObligation, Integer> refuted = new LinkedHashMap<>();
+        tasks.forEach((group, task) -> {
+            Workers.result(task);
+            group.forEach(
+                    each -> small(each).flatMap(SmallGroups::refuted).ifPresent(found -> refuted.put(each, found.n())));
+        });
+        return refuted;
+    }
+
+    /**
+     * Glances at the proofs of the wanted obligations, and searches small groups only where that fails.
+     *
+     * @return false as soon as a small group has a counterexample
+     */
+    public boolean passes(Predicate<ProofObligation> wanted) {
+        AtomicBoolean isRefuted = new AtomicBoolean();
+        List<Future<?>> tasks = new ArrayList<>();
+        for (List<ProofObligation> group : alike.values()) {
+            for (ProofObligation obligation : group.stream().filter(wanted).toList()) {
+                tasks.add(scheduler.first(obligation.name(), () -> {
+                    if (!isRefuted.get()
+                            && !glance(obligation)
+                            && group.stream()
+                                    .anyMatch(each -> small(each)
+                                            .flatMap(SmallGroups::refuted)
+                                            .isPresent())) {
+                        isRefuted.set(true);
+                    }
+                    return obligation;
+                }));
+            }
+        }
+        tasks.forEach(Workers::result);
+        return !isRefuted.get();
+    }
+
+    private boolean glance(ProofObligation obligation) {
+        long start = System.nanoTime();
+        ProofSearch.Goal goal = new ProofSearch.Goal(prover, sequent(obligation));
+        boolean isProved = goal.glance().isPresent();
+        glances.put(obligation, new Glance(goal, System.nanoTime() - start));
+        return isProved;
+    }
+
+    /** The proof that {@link #passes} has found, as long as its small groups have not been searched. */
+    public Optional<Outcome.Proved> unchecked(ProofObligation obligation) {
+        return Optional.ofNullable(glances.get(obligation))
+                .filter(any -> !searched.has(sequent(obligation).hypotheses()))
+                .flatMap(it -> it.goal().glance());
+    }
+
+    /** How long {@link #passes} has spent on its proof. */
+    public long nanos(ProofObligation obligation) {
+        Glance glance = glances.get(obligation);
+        return glance == null ? 0 : glance.nanos();
+    }
+
+    /**
+     * Searches the small groups of an obligation with one alternative, and then its proof.
+     *
+     * @param mayGoOn is asked before the long attempts
+     */
+    public Outcome prove(ProofObligation obligation, Patience patience, BooleanSupplier mayGoOn) {
+        SmallGroups small = small(obligation).orElseThrow();
+        Glance glance = glances.get(obligation);
+        ProofSearch.Goal goal = glance == null ? new ProofSearch.Goal(prover, small.sequent()) : glance.goal();
+        return goal.prove(small, patience, mayGoOn);
+    }
+}
