@@ -5,9 +5,9 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.runs.RunSearches;
 import java.util.List;
 import java.util.Map;
@@ -95,8 +95,15 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             boolean stand = runs.broken().isEmpty();
             prover = stand ? open.prover() : context.proofs(context.prover);
             decisions = stand ? open.decisions() : decideAfterRuns(prover, runs);
+        } else if (result instanceof Speculation.Undecided undecided) {
+            prover = undecided.prover();
+            decisions = decideAfterRuns(prover, runs);
         } else {
-            prover = ((Speculation.Undecided) result).prover();
+            prover = context.proofs(context.prover);
+            // where the store made the exploration partial, the searches have begun anew, and lack the sampled run
+            if (runs.broken().isEmpty() && prover.refuted().isEmpty()) {
+                runs.beforeLongProofs();
+            }
             decisions = decideAfterRuns(prover, runs);
         }
         context.tellAll(decisions);

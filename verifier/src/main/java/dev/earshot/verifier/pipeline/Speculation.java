@@ -2,9 +2,9 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.pipeline.FirstExploration.ProofState;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.smt.Prover;
 import java.util.Optional;
 
@@ -30,11 +30,14 @@ final class Speculation<P extends RoundProcess<?, ?>> {
     record SomeOpen(ObligationDecisions decisions, ObligationProver prover) implements Result {}
 
     /**
-     * The obligations are still to be decided: a small group or a run refutes one, or the check is a quick one.
+     * The obligations are still to be decided: a small group refutes one, or the check is a quick one.
      *
-     * @param prover has the work so far, unless a run has cancelled that
+     * @param prover has the work so far
      */
     record Undecided(ObligationProver prover) implements Result {}
+
+    /** A run against a claim has cancelled the proofs, and their work is dropped. */
+    record Abandoned() implements Result {}
 
     private final ObligationContext<P> context;
     private final Prover solver;
@@ -69,7 +72,7 @@ final class Speculation<P extends RoundProcess<?, ?>> {
         // only the end of the exploration tells whether it has cancelled the solver
         exploration.await();
         if (solver.isCancelled()) {
-            return new Undecided(context.proofs(context.prover));
+            return new Abandoned();
         }
         return decisions.isPresent() ? new SomeOpen(decisions.get(), prover) : new Undecided(prover);
     }
