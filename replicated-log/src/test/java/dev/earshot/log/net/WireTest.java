@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;
@@ -38,6 +39,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WireTest {
+    /** The labels of the frozen lines that differ from the names of their classes. No name is on the wire. */
+    private static final Map<String, String> FROZEN_LABELS =
+            Map.of("RoundMessage", "Said", "PreVote", "Canvass", "PreVoteGranted", "Support", "NotFounded", "Blank");
+
     private static final int HEAD = Integer.BYTES + 1;
 
     private final FrameFormat format = new FrameFormat(SlotProtocol.standard().codecs());
@@ -150,7 +155,8 @@ class WireTest {
     void each_version_has_its_frozen_bytes(int version) throws IOException {
         List<String> written = (version == 1 ? casesOf1() : casesOf2())
                 .stream()
-                        .map(each -> each.name() + " " + HexFormat.of().formatHex(each.bytes()))
+                        .map(each -> FROZEN_LABELS.getOrDefault(each.name(), each.name()) + " "
+                                + HexFormat.of().formatHex(each.bytes()))
                         .toList();
 
         try (InputStream frozen =
