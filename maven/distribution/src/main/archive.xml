@@ -39,6 +39,9 @@
         <include>protocols/src/test/java/**/Broken*.java</include>
         <include>specs/src/main/java/dev/earshot/specs/Consensus.java</include>
         <include>replicated-log/src/main/java/dev/earshot/log/protocol/SlotPaxos.java</include>
+        <include>verifier/src/main/java/dev/earshot/verifier/pipeline/VerificationPipeline.java</include>
+        <include>verifier/src/main/java/dev/earshot/verifier/pipeline/ProofGate.java</include>
+        <include>verifier/src/main/java/dev/earshot/verifier/crosscheck/RequiredCheck.java</include>
       </includes>
       <!-- what trying the examples in a clone leaves behind; some of it is private keys -->
       <excludes>
