@@ -16,7 +16,7 @@ import dev.earshot.verifier.bytecode.interpretation.Constants;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.iteration.IterationDispatcher;
+import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.iteration.MailboxOperatorFactory;
 import dev.earshot.verifier.bytecode.values.Fitting;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -72,7 +72,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final ProcessHost<P> host;
     private final Machine machine;
-    private final IterationDispatcher iterations = new IterationDispatcher();
+    private final LoopAndCollectionReader iterations = new LoopAndCollectionReader();
     private final Model model;
     private final Output output;
     private final Enough enough;

@@ -15,7 +15,7 @@ import dev.earshot.verifier.bytecode.classes.SourceLines;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
-import dev.earshot.verifier.bytecode.iteration.IterationDispatcher;
+import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
@@ -100,7 +100,7 @@ public final class Reader {
                     .process();
             Refusals ignored = new Refusals(new SourceLines(List.of()));
             Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
-            machine.iteration = new IterationDispatcher();
+            machine.iteration = new LoopAndCollectionReader();
             return ConstructorInvariants.invariants(machine, system.model().variables());
         });
     }

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The claims whose proofs are cross-checked. Every proof rests on definedness, so a run that watches only these has no
- * excuse: whatever goes wrong in it contradicts a proof.
+ * The claims whose proofs are cross-checked. Every proof about runs rests on definedness, so a run that watches only
+ * these has no excuse: whatever goes wrong in it contradicts a proof.
  *
  * @param names sorted; those that the specification does not have are ignored
  */
@@ -119,7 +119,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
         throw ApiTypeFactory.disagreement(instance, claim, run);
     }
 
-    /** Makes runs. What is proved must run, so an engine's refusal ends the verification. */
+    /** Makes runs. What is proved must run, so a refusal that the runs do not catch ends the verification. */
     static <T> T running(Protocol<?> instance, int n, Supplier<T> runs) {
         try {
             return runs.get();

@@ -18,11 +18,12 @@ import java.util.Optional;
  *         <li>a proof of its own obligations, from premises that are known to be satisfiable;
  *         <li>a proof of all that it rests on: the invariants, definedness, and that the assumptions can be met. Only
  *             an assumption that is shown without invariants rests on nothing;
- *         <li>no run that breaks the claim or an invariant;
+ *         <li>no run that breaks the claim, or an invariant that it rests on;
  *         <li>for a termination claim with a start, a run that reaches that start.
  *       </ul>
  *   <li>Every row of {@link RequiredCheck} has a result, and none contradicts the proofs. A partial result suffices.
- *   <li>No engine has refused to run the protocol for a check. That ends the verification before the gate.
+ *   <li>No engine has refused to run the protocol for a check. That ends the verification before the gate. A
+ *       limit of the explorer or the sampler is no refusal, and only makes the result partial.
  *   <li>The verification was not cancelled.
  * </ol>
  *

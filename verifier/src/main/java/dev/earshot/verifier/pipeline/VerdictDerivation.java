@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Derives the verdicts on claims from obligations and executions. The invariants are proved together, every other claim
- * from them, and all of it under the assumptions: a claim is proved only if its own obligations and all of these are.
- * The verdicts are provisional until they have passed the {@link ProofGate}.
+ * about runs from them, and all of it under the assumptions: a claim is proved only if its own obligations and all of
+ * these are. The verdicts are provisional until they have passed the {@link ProofGate}.
  */
 final class VerdictDerivation {
     /** What is claimed. */

@@ -247,7 +247,7 @@ final class CollectionMeanings {
     /** The methods that only need the elements. */
     static Val common(Call call, Method method) {
         Val self = call.argument(0);
-        Meaning traversal = IterationDispatcher.traversal(method);
+        Meaning traversal = LoopAndCollectionReader.traversal(method);
         return traversal != null
                 ? traversal.of(call)
                 : switch (call.name()) {

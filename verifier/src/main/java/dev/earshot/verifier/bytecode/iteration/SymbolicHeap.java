@@ -364,6 +364,6 @@ final class SymbolicHeap {
     }
 
     static CollectionOwnership ownership(Call call) {
-        return ((IterationDispatcher) call.machine().iteration).ownership();
+        return ((LoopAndCollectionReader) call.machine().iteration).ownership();
     }
 }

@@ -95,7 +95,7 @@ final class ViewInvalidation {
 
     /** The cells of the changes that were read so far, on any path, oldest first. */
     static List<Val.Cell> written(Call call) {
-        return ((IterationDispatcher) call.machine().iteration).written;
+        return ((LoopAndCollectionReader) call.machine().iteration).written;
     }
 
     private static @Nullable Watch watch(Val value) {

@@ -5,7 +5,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.ExactDoubles;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Ranges;
-import dev.earshot.verifier.bytecode.models.ScalarModel;
+import dev.earshot.verifier.bytecode.models.ScalarMethodModel;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Terms;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The rarer methods of numbers, options and strings. Most are read from {@link ScalarModel}. */
+/** The rarer methods of numbers, options and strings. Most are read from {@link ScalarMethodModel}. */
 @NullMarked
 final class ScalarMeanings {
 
@@ -71,7 +71,7 @@ final class ScalarMeanings {
 
     /** Reads the method of the model in place of the call, if it has one. */
     static @Nullable Meaning modelled(String name, List<Class<?>> parameters) {
-        return Stream.of(ScalarModel.class.getDeclaredMethods())
+        return Stream.of(ScalarMethodModel.class.getDeclaredMethods())
                 .filter(each -> each.getName().equals(name)
                         && List.of(each.getParameterTypes()).equals(parameters))
                 .findFirst()

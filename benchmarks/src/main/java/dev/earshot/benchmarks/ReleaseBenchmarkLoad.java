@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The work that {@link ReleaseComparison} gives to each release. Only the rows of Akka need more than the API of the first simulation. */
+/** The work that {@link ReleaseCpuBenchmark} gives to each release. Only the rows of Akka need more than the API of the first simulation. */
 @NullMarked
-public final class ReleaseComparisonLoad {
+public final class ReleaseBenchmarkLoad {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private ReleaseComparisonLoad() {}
+    private ReleaseBenchmarkLoad() {}
 
     /** A function from a number of instances to the CPU nanoseconds of the thread that decides them. */
     public static LongUnaryOperator of(String engine, String algorithm, int n, int inFlight) throws IOException {

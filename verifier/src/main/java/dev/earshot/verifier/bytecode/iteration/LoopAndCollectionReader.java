@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which calls iterate. Their meanings are loaded only when code uses them. */
-public final class IterationDispatcher implements Loop.Iteration {
+public final class LoopAndCollectionReader implements Loop.Iteration {
     /** Bounds the work on nested loops. */
     private static final int MOST_ITERATIONS = 5_000;
 
@@ -114,7 +114,7 @@ public final class IterationDispatcher implements Loop.Iteration {
             return call -> StreamMeanings.create(call, method);
         }
         return switch (owner.getSimpleName().concat(".").concat(method.getName())) {
-            case "Collections.min", "Collections.max" -> IterationDispatcher::extreme;
+            case "Collections.min", "Collections.max" -> LoopAndCollectionReader::extreme;
             case "Entry.comparingByKey",
                     "Entry.comparingByValue",
                     "Function.identity",

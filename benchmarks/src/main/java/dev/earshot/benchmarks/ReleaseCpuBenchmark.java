@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * are loaded and take turns.
  */
 @NullMarked
-public final class ReleaseComparison {
+public final class ReleaseCpuBenchmark {
     /** The engine, the algorithm, n, and the instances in flight. */
     private static final List<String> ROWS = List.of(
             "group LastVoting 3 1",
@@ -40,7 +40,7 @@ public final class ReleaseComparison {
     private static final int WARM_UP = 25;
     private static final int PAIRS = 40;
 
-    private ReleaseComparison() {}
+    private ReleaseCpuBenchmark() {}
 
     /** Takes the other release's {@code earshot-cli.jar}. Then {@code akka} selects its rows, or a row is measured in this JVM. */
     public static void main(String[] args) throws ReflectiveOperationException, IOException, InterruptedException {
@@ -70,7 +70,7 @@ public final class ReleaseComparison {
                             "-XX:+UseParallelGC",
                             "-cp",
                             own,
-                            ReleaseComparison.class.getName(),
+                            ReleaseCpuBenchmark.class.getName(),
                             args[0],
                             row)
                     .inheritIO()
@@ -87,7 +87,7 @@ public final class ReleaseComparison {
         }
         ClassLoader loader = new URLClassLoader(places.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
-        return (LongUnaryOperator) loader.loadClass(ReleaseComparisonLoad.class.getName())
+        return (LongUnaryOperator) loader.loadClass(ReleaseBenchmarkLoad.class.getName())
                 .getMethod("of", String.class, String.class, int.class, int.class)
                 .invoke(null, row[0], row[1], Integer.parseInt(row[2]), Integer.parseInt(row[3]));
     }

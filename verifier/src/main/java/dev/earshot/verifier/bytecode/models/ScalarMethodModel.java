@@ -19,8 +19,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Methods of options, numbers and mailboxes, under their own names, with a receiver as the first parameter. */
-public final class ScalarModel {
-    private ScalarModel() {}
+public final class ScalarMethodModel {
+    private ScalarMethodModel() {}
 
     static int compare(boolean a, boolean b) {
         return a == b ? 0 : a ? 1 : -1;
