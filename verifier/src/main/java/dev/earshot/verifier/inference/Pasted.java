@@ -7,7 +7,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.Access;
 import dev.earshot.verifier.bytecode.classes.ClassCopies;
-import dev.earshot.verifier.inference.search.StateAccessPaths;
+import dev.earshot.verifier.inference.clauses.StateAccessPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

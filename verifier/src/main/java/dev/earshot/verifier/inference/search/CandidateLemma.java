@@ -5,6 +5,8 @@ import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.inference.clauses.CandidateClause;
+import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.BitSet;
 import java.util.HashMap;

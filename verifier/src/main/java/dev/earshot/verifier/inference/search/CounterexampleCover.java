@@ -1,5 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.inference.clauses.CandidateClause;
+import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;

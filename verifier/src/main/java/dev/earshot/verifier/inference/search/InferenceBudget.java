@@ -15,8 +15,6 @@ final class InferenceBudget {
     static final long PROOF = 50_000;
     /** The most for one search among blocks. */
     static final long AMONG_BLOCKS = 500_000;
-    /** So many tests of a clause in a view cost one unit. */
-    static final long TESTS_PER_UNIT = 10;
 
     /** Ends a search whose budget is spent, or that is cancelled. */
     static final class BudgetSpentException extends RuntimeException {

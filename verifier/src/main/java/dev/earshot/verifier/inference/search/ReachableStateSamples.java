@@ -12,6 +12,8 @@ import dev.earshot.specs.sampling.GuidedRuns;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.inference.clauses.ClauseGrammar;
+import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;

@@ -1,5 +1,8 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.inference.clauses.CandidateClause;
+import dev.earshot.verifier.inference.clauses.ClauseGrammar;
+import dev.earshot.verifier.inference.clauses.ConjectureGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,6 +3,10 @@ package dev.earshot.verifier.inference.search;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.inference.clauses.CandidateClause;
+import dev.earshot.verifier.inference.clauses.ClauseGrammar;
+import dev.earshot.verifier.inference.clauses.LiteralValuation;
+import dev.earshot.verifier.inference.clauses.SeparatingClauseFinder;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -146,7 +150,7 @@ final class SupportingLemmaFinder {
             this.goal = goal;
             examples.extendTo(ReachableStateSamples.FOR_SEARCHING);
             this.slice = grammar.over(induction.cone(goal));
-            this.near = new SeparatingClauseFinder(grammar, examples.at(goal.point), slice, budget);
+            this.near = new SeparatingClauseFinder(grammar, examples.at(goal.point), slice, budget::spend);
             tried.stream()
                     .filter(it -> it.isPlausible(goal.point, examples) && isWelcome(it))
                     .forEach(it -> cover.offer(it, it.cost / 2));
@@ -187,7 +191,7 @@ final class SupportingLemmaFinder {
                 return true;
             }
             if (wide == null) {
-                wide = new SeparatingClauseFinder(grammar, examples.at(goal.point), grammar.all(), budget);
+                wide = new SeparatingClauseFinder(grammar, examples.at(goal.point), grammar.all(), budget::spend);
             }
             return wide.separate(start, known, 1, 4, this::offer)
                     || near.separate(start, known, 1, all - 1, this::offer)

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
@@ -28,9 +28,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** The literals about two processes p and q of which {@link CandidateClause}s are made, and their values in a state. */
-final class ClauseGrammar {
-    static final Var P = Var.fresh("p", Sort.PID);
-    static final Var Q = Var.fresh("q", Sort.PID);
+public final class ClauseGrammar {
+    public static final Var P = Var.fresh("p", Sort.PID);
+    public static final Var Q = Var.fresh("q", Sort.PID);
 
     /** Bounds the memory of the examples. */
     private static final int MOST_LITERALS = 3_000;
@@ -41,21 +41,22 @@ final class ClauseGrammar {
      * @param symbols of the test without its guard
      * @param cost how unwelcome it is in an invariant
      */
-    record Guarded(Term term, Set<Function> symbols, double cost, Atom atom, boolean isNegated, boolean ifAbsent) {}
+    public record Guarded(
+            Term term, Set<Function> symbols, double cost, Atom atom, boolean isNegated, boolean ifAbsent) {}
 
     /** A comparison of two features, which are given by their numbers like their guards. */
-    record Atom(boolean isOrder, int left, int right, int leftGuard, int rightGuard) {}
+    public record Atom(boolean isOrder, int left, int right, int leftGuard, int rightGuard) {}
 
     /** The literals that a number of q is greater than one of p, and that they are equal. */
     record Order(int greater, int equal) {}
 
     private record Quantity(Term term, boolean isCarried) {}
 
-    final List<Guarded> literals = new ArrayList<>();
+    public final List<Guarded> literals = new ArrayList<>();
     final List<Order> orders = new ArrayList<>();
-    final List<Term> thresholds;
+    public final List<Term> thresholds;
 
-    final PredicateMiner landmarks;
+    public final PredicateMiner landmarks;
     private final StateAccessPaths parts;
     private final List<Function> parameters;
     private final Map<Term, Integer> numbers = new HashMap<>();
@@ -68,7 +69,7 @@ final class ClauseGrammar {
     private final BitSet firstOfAtom = new BitSet();
     private final Map<List<Object>, int[]> leastCounts = new HashMap<>();
 
-    ClauseGrammar(RoundSystem system, StateAccessPaths parts) {
+    public ClauseGrammar(RoundSystem system, StateAccessPaths parts) {
         this.parts = parts;
         this.parameters = system.parameters();
         this.landmarks = new PredicateMiner(system, parts);
@@ -217,7 +218,7 @@ final class ClauseGrammar {
     }
 
     /** The number of the literal for a test; -1 if there is none. */
-    int literal(Term test, boolean isNegated, boolean ifAbsent) {
+    public int literal(Term test, boolean isNegated, boolean ifAbsent) {
         int same = numbers.getOrDefault(isNegated ? Terms.not(test) : test, -1);
         return byTest.getOrDefault(List.of(CandidateClause.key(test, P), isNegated, ifAbsent), same);
     }
@@ -228,7 +229,7 @@ final class ClauseGrammar {
     }
 
     /** How many thresholds are reached without some process, in a group with these parameters. */
-    long properQuorums(int n, Map<String, Integer> values) {
+    public long properQuorums(int n, Map<String, Integer> values) {
         Structure.Builder group = Structure.of(n);
         parameters.forEach(it -> group.set(it, new Value.Int(values.getOrDefault(Vocabulary.fieldOf(it), 0))));
         return IntStream.of(leastCounts(group.build()))
@@ -244,7 +245,7 @@ final class ClauseGrammar {
     }
 
     /** The literals that speak of no other state than this. */
-    BitSet over(Set<Function> symbols) {
+    public BitSet over(Set<Function> symbols) {
         BitSet slice = new BitSet();
         for (int i = 0; i < literals.size(); i++) {
             slice.set(
@@ -257,14 +258,14 @@ final class ClauseGrammar {
         return slice;
     }
 
-    BitSet all() {
+    public BitSet all() {
         BitSet all = new BitSet();
         all.set(0, literals.size());
         return all;
     }
 
     /** The literals that test or equate fields. Which of them hold everywhere is the rough shape of a state. */
-    int[] outline() {
+    public int[] outline() {
         return IntStream.range(0, literals.size())
                 .filter(i -> {
                     Guarded literal = literals.get(i);
@@ -280,12 +281,12 @@ final class ClauseGrammar {
     }
 
     /** The state from each of its processes. */
-    List<LiteralValuation> views(Structure state) {
+    public List<LiteralValuation> views(Structure state) {
         return views(state, UnaryOperator.identity());
     }
 
     /** @param shift moves a term to the moment that is meant */
-    List<LiteralValuation> views(Structure state, UnaryOperator<Term> shift) {
+    public List<LiteralValuation> views(Structure state, UnaryOperator<Term> shift) {
         int n = state.n();
         long[][] values = new long[features.size()][];
         Arrays.setAll(values, i -> values(shift.apply(features.get(i)), state));

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What code and claims compare with, and invariants may therefore use: thresholds, phase numbers, coordinators. */
-final class PredicateMiner {
+public final class PredicateMiner {
     /** Stands for the count in a threshold. */
     private static final Var COUNT = Var.fresh("count", Sort.INT);
 
@@ -50,7 +50,7 @@ final class PredicateMiner {
     final Map<Term, Set<Function>> ofSenders = new LinkedHashMap<>();
 
     final Set<Sort> ordered = new HashSet<>(Set.of(Sort.INT));
-    final InputCarryingFields carried;
+    public final InputCarryingFields carried;
     final boolean hasLiars;
 
     /** The fields that keep a value which all processes compute alike, such as the size of a quorum. */

@@ -1,7 +1,7 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
-import static dev.earshot.verifier.inference.search.ClauseGrammar.P;
-import static dev.earshot.verifier.inference.search.ClauseGrammar.Q;
+import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
+import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clauses that the round relations suggest. Most are false; runs and {@link Houdini} sort them out.
+ * The clauses that the round relations suggest. Most are false; runs and the solver sort them out.
  *
  * <p>For example, a round that sends {@code (x, ts)} and takes the message with the largest {@code ts} suggests that
  * equal timestamps go with equal values. With a guard {@code 2 * size > n}, it also suggests the lock: if p holds another
  * x than q decided, more than n/2 processes have a larger timestamp than p.
  */
-final class ConjectureGenerator {
+public final class ConjectureGenerator {
     private static final int MOST = 20_000;
 
     /** A test, or its negation. A missing part makes a premise false, and a conclusion true. */
@@ -81,7 +81,7 @@ final class ConjectureGenerator {
     /** The fields that one round sends together, or assigns together, or that one assignment reads. */
     private final List<Set<Function>> together = new ArrayList<>();
 
-    ConjectureGenerator(RoundSystem system, StateAccessPaths parts, ClauseGrammar grammar) {
+    public ConjectureGenerator(RoundSystem system, StateAccessPaths parts, ClauseGrammar grammar) {
         this.grammar = grammar;
         this.parts = parts;
         system.rounds().forEach(this::read);
@@ -144,7 +144,7 @@ final class ConjectureGenerator {
     }
 
     /** Candidates for invariants. */
-    List<CandidateClause> invariants() {
+    public List<CandidateClause> invariants() {
         clauses.clear();
         for (Function value : values) {
             for (Test condition : conditionsOf(value)) {
@@ -174,7 +174,7 @@ final class ConjectureGenerator {
     }
 
     /** Candidates for the end of a good round: all pass a test, or the coordinator does, or all hold one value. */
-    List<CandidateClause> achievements() {
+    public List<CandidateClause> achievements() {
         clauses.clear();
         for (Test condition : conditions) {
             implies(List.of(), condition);

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Names a clause by all that it says, as in "if p.ready, more than n/2 have ts > phase". */
-final class ClauseNamer {
+public final class ClauseNamer {
     /** From Java to the notation of a paper, in this order. */
     private static final List<Map.Entry<String, String>> SHORTER = List.of(
             Map.entry("g\\.count\\((\\w) -> !g\\.alive\\(\\1\\)\\)", "faults"),
@@ -55,7 +55,7 @@ final class ClauseNamer {
     private ClauseNamer() {}
 
     /** The name is the clause's Java where the shorter notation could be read as another claim. */
-    static String of(Term clause, StateAccessPaths parts) {
+    public static String of(Term clause, StateAccessPaths parts) {
         return JavaClaimPrinter.of(clause, parts, List.of())
                 .filter(java -> isAmbiguous(java, parts))
                 .orElseGet(() -> shortened(clause, parts));

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  * that state, and one of them is true of each pair in each example: a small hitting set. The search meets only those
  * examples that have objected to an earlier attempt.
  */
-final class SeparatingClauseFinder {
+public final class SeparatingClauseFinder {
     /** What a clause may count. */
-    enum Counting {
+    public enum Counting {
         NOTHING,
         LITERAL,
         TWO_LITERALS
     }
 
     /** The size of a clause. */
-    record Form(int literals, Counting counting) {}
+    public record Form(int literals, Counting counting) {}
 
     /** Ascending by the work of a search. */
-    static final List<Form> FORMS = List.of(
+    public static final List<Form> FORMS = List.of(
             new Form(1, Counting.NOTHING),
             new Form(2, Counting.NOTHING),
             new Form(0, Counting.LITERAL),
@@ -55,8 +56,11 @@ final class SeparatingClauseFinder {
 
     private static final int LOOK_AHEAD = 1_000;
 
+    /** So many tests of a clause in a view cost one unit of effort. */
+    private static final long TESTS_PER_UNIT = 10;
+
     private final ClauseGrammar grammar;
-    private final InferenceBudget budget;
+    private final LongConsumer effort;
     private final LiteralValuation[] examples;
     /** The literals that may be used, the cheapest first. */
     private final int[] slice;
@@ -66,10 +70,11 @@ final class SeparatingClauseFinder {
     private final BitSet varying = new BitSet();
     private final Map<Counting, List<CandidateClause.Quorum>> quorums = new HashMap<>();
 
-    SeparatingClauseFinder(
-            ClauseGrammar grammar, List<LiteralValuation> views, BitSet literals, InferenceBudget budget) {
+    /** @param effort is told the units of effort that the search spends, and may end it by throwing */
+    public SeparatingClauseFinder(
+            ClauseGrammar grammar, List<LiteralValuation> views, BitSet literals, LongConsumer effort) {
         this.grammar = grammar;
-        this.budget = budget;
+        this.effort = effort;
         this.examples = views.toArray(LiteralValuation[]::new);
         Collections.shuffle(Arrays.asList(examples), new Random(0));
         this.slice = literals.stream()
@@ -87,7 +92,7 @@ final class SeparatingClauseFinder {
                 .filter(i -> grammar.literals.get(i).term().free().contains(ClauseGrammar.Q))
                 .filter(i -> views.stream().anyMatch(view -> view.masks[i] != 0 && view.masks[i] != view.everyone()))
                 .forEach(varying::set);
-        budget.spend((long) examples.length * slice.length / InferenceBudget.TESTS_PER_UNIT / 4);
+        effort.accept((long) examples.length * slice.length / TESTS_PER_UNIT / 4);
     }
 
     /**
@@ -98,7 +103,7 @@ final class SeparatingClauseFinder {
      * @param most and no more than these
      * @param offer takes a clause, and tells whether it is welcome
      */
-    boolean separate(
+    public boolean separate(
             List<LiteralValuation> state,
             List<CandidateClause> known,
             int least,
@@ -221,7 +226,7 @@ final class SeparatingClauseFinder {
                     }
                 }
             }
-            budget.spend(tests / InferenceBudget.TESTS_PER_UNIT);
+            effort.accept(tests / TESTS_PER_UNIT);
         }
 
         private boolean goesOn() {

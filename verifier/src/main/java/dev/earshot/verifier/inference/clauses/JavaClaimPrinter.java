@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.formula.Apply;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a formula as the Java of a claim, in which the state is {@code g} and the initial state {@code init}. */
-final class JavaClaimPrinter {
+public final class JavaClaimPrinter {
     /** Java repeats shared parts, so a formula with more nodes is not written. */
     private static final int LARGEST = 400;
 
@@ -64,7 +64,7 @@ final class JavaClaimPrinter {
      *
      * @param scope the free variables, which are called p, q and so on
      */
-    static Optional<String> of(Term term, StateAccessPaths parts, List<Var> scope) {
+    public static Optional<String> of(Term term, StateAccessPaths parts, List<Var> scope) {
         JavaClaimPrinter writer = new JavaClaimPrinter(parts, scope);
         String java = writer.text(term).java();
         if (writer.lacksProcess) {

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * The integers and booleans that only carry inputs around. They are values, as those of a type variable are, and are
  * compared with neither counters nor phases.
  */
-final class InputCarryingFields {
+public final class InputCarryingFields {
     private final Map<Function, Function> now = new HashMap<>();
     /** The functions and constants that meet in one assignment or comparison; n stands for any arithmetic. */
     private final List<Set<Object>> meetings = new ArrayList<>();
@@ -46,7 +46,7 @@ final class InputCarryingFields {
                 .forEach(this::follow);
     }
 
-    boolean contains(Function function) {
+    public boolean contains(Function function) {
         return carried.contains(now.getOrDefault(function, function));
     }
 
@@ -70,7 +70,7 @@ final class InputCarryingFields {
      *
      * @param above how many values there are beyond the largest sentinel
      */
-    Term few(Set<Function> functions, int above) {
+    public Term few(Set<Function> functions, int above) {
         LongSummaryStatistics marks = Stream.concat(Stream.of(Terms.integer(0)), sentinels().stream())
                 .mapToLong(it -> ((Literal) it).value())
                 .summaryStatistics();

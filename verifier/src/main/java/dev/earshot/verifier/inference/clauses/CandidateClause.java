@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -23,15 +23,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** For all p and q: one of some literals holds, or enough processes r satisfy a condition on p and r. */
-final class CandidateClause {
-    static final Var R = Var.fresh("r", Sort.PID);
+public final class CandidateClause {
+    public static final Var R = Var.fresh("r", Sort.PID);
 
     /**
      * That the processes with {@code either || (first && second)} reach a threshold. All are numbers in the grammar.
      *
      * @param either -1 if there is none
      */
-    record Quorum(int threshold, int either, int first, int second) {
+    public record Quorum(int threshold, int either, int first, int second) {
         boolean holds(LiteralValuation view) {
             byte[] masks = view.masks;
             return SIZES[(either < 0 ? 0 : masks[either]) | (masks[first] & masks[second])]
@@ -57,7 +57,7 @@ final class CandidateClause {
     private final int[] literals;
     private final @Nullable Quorum quorum;
 
-    CandidateClause(@Nullable Quorum quorum, int... literals) {
+    public CandidateClause(@Nullable Quorum quorum, int... literals) {
         this.literals = literals.clone();
         this.quorum = quorum;
         Arrays.sort(this.literals);
@@ -72,7 +72,7 @@ final class CandidateClause {
         return left == 0 || (quorum != null && quorum.holds(view)) ? 0 : left;
     }
 
-    boolean excludes(List<LiteralValuation> views) {
+    public boolean excludes(List<LiteralValuation> views) {
         for (int i = 0; i < views.size(); i++) {
             if (violators(views.get(i)) != 0) {
                 return true;
@@ -91,12 +91,12 @@ final class CandidateClause {
     }
 
     /** The disjuncts as texts, once as they are and once with p and q exchanged. */
-    record Shape(
+    public record Shape(
             Set<String> disjuncts,
             Set<String> mirrored,
             @Nullable Quorum quorum) {
         /** Unlike that of clauses, this test looks into guards and compares thresholds. */
-        boolean subsumes(Shape other, ClauseGrammar grammar) {
+        public boolean subsumes(Shape other, ClauseGrammar grammar) {
             if (quorum == null) {
                 return other.disjuncts.containsAll(disjuncts) || other.disjuncts.containsAll(mirrored);
             }
@@ -109,7 +109,7 @@ final class CandidateClause {
         }
     }
 
-    Shape shape(ClauseGrammar grammar) {
+    public Shape shape(ClauseGrammar grammar) {
         List<Term> disjuncts = Arrays.stream(literals)
                 .boxed()
                 .flatMap(it -> grammar.literals.get(it).term().operands(Operator.OR).stream())
@@ -120,12 +120,12 @@ final class CandidateClause {
                 quorum);
     }
 
-    boolean counts() {
+    public boolean counts() {
         return quorum != null;
     }
 
     /** Short clauses are more often true, inductive and readable. */
-    double cost(ClauseGrammar grammar) {
+    public double cost(ClauseGrammar grammar) {
         double cost = 2;
         for (int literal : literals) {
             cost += grammar.literals.get(literal).cost();
@@ -136,7 +136,7 @@ final class CandidateClause {
     }
 
     /** The formula, in which each guard comes once, and before what it guards. */
-    Term term(ClauseGrammar grammar) {
+    public Term term(ClauseGrammar grammar) {
         List<Term> disjuncts = new ArrayList<>();
         Arrays.stream(literals)
                 .mapToObj(grammar.literals::get)
@@ -186,7 +186,7 @@ final class CandidateClause {
     }
 
     /** A key that is equal for formulas that differ only in the order of operands, or in that of p and q. */
-    static String key(Term term) {
+    public static String key(Term term) {
         return Collections.min(List.of(key(term, ClauseGrammar.P), key(term, ClauseGrammar.Q)));
     }
 

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.PidSet;
@@ -65,7 +65,7 @@ public final class StateAccessPaths {
     private final Set<String> components = new HashSet<>();
 
     /** The initial value of a field is a part only if the specification speaks of it. */
-    StateAccessPaths(Protocol<?> protocol, RoundSystem system) {
+    public StateAccessPaths(Protocol<?> protocol, RoundSystem system) {
         this.type = protocol.type();
         for (Tense tense : List.of(Tense.NOW, Tense.INITIAL)) {
             for (int i = 0; i < system.variables().size(); i++) {
@@ -110,7 +110,7 @@ public final class StateAccessPaths {
         return !home.isEmpty() && named.getPackageName().equals(home) ? name.substring(home.length() + 1) : name;
     }
 
-    String name(Class<?> named) {
+    public String name(Class<?> named) {
         return name(named, type);
     }
 

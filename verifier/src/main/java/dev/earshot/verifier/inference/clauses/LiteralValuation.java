@@ -1,14 +1,14 @@
-package dev.earshot.verifier.inference.search;
+package dev.earshot.verifier.inference.clauses;
 
 import java.util.Arrays;
 import java.util.BitSet;
 
 /** A state as seen from one process p: for each literal, the processes q of which it holds, as bits. */
-final class LiteralValuation {
+public final class LiteralValuation {
     /** The processes are the bits of a byte that is not negative. */
-    static final int LARGEST_GROUP = 7;
+    public static final int LARGEST_GROUP = 7;
 
-    final byte[] masks;
+    public final byte[] masks;
     final int n;
     /** For each threshold, the least count that reaches it. */
     final int[] leastCounts;
@@ -19,12 +19,12 @@ final class LiteralValuation {
         this.leastCounts = leastCounts;
     }
 
-    int everyone() {
+    public int everyone() {
         return (1 << n) - 1;
     }
 
     /** The view in which all other literals are true, so that it contradicts only clauses of these. */
-    LiteralValuation restrictedTo(BitSet literals) {
+    public LiteralValuation restrictedTo(BitSet literals) {
         byte[] weaker = masks.clone();
         for (int i = literals.nextClearBit(0); i < weaker.length; i = literals.nextClearBit(i + 1)) {
             weaker[i] = (byte) everyone();
@@ -33,7 +33,7 @@ final class LiteralValuation {
     }
 
     /** A hash that does not depend on the order of the processes. */
-    long fingerprint() {
+    public long fingerprint() {
         long sum = Arrays.hashCode(leastCounts);
         for (int q = 0; q < n; q++) {
             long hash = 1;

@@ -1,0 +1,11 @@
+/**
+ * What an inferred lemma can say: the clauses over the state of an algorithm, with their values in a state, their Java
+ * and their names. Nothing here is trusted.
+ *
+ * <p>{@code ClauseGrammar} has the literals. {@code ConjectureGenerator} puts them together as the rounds suggest, and
+ * {@code SeparatingClauseFinder} so that a given state is excluded.
+ */
+@NullMarked
+package dev.earshot.verifier.inference.clauses;
+
+import org.jspecify.annotations.NullMarked;
