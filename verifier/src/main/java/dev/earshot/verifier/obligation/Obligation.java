@@ -7,6 +7,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Something to be proved for a claim. One that is built from a copy of {@code alternatives()} no longer knows which code
@@ -84,6 +85,7 @@ public record Obligation(
                 alternatives,
                 consistent,
                 made.map(ProofObligation::origin).orElse(OperationOrigin.STATEMENT),
-                made.map(ProofObligation::ranges).orElse(List.of()));
+                made.map(ProofObligation::ranges).orElse(List.of()),
+                made.map(ProofObligation::link).orElse(OptionalInt.empty()));
     }
 }

@@ -155,13 +155,18 @@ public final class Obligations {
         add(kind, claim, name, where, round, List.of(sequent), sequent.hypotheses());
     }
 
+    private void addGuided(
+            Kind kind, String claim, String name, GuidedClaim stated, int round, List<Labelled> given, Term goal) {
+        add(guided(kind, claim, name, stated, round, given, goal));
+    }
+
     /**
-     * Adds an obligation as its author guides it. All premises must be consistent, whichever of them the proof uses;
+     * An obligation as its author guides it. All premises must be consistent, whichever of them the proof uses;
      * lemmas are left out of that, since a false one would make every claim look vacuous.
      *
      * @param goal the claim's formula, with its witnesses
      */
-    private void addGuided(
+    private ProofObligation guided(
             Kind kind, String claim, String name, GuidedClaim stated, int round, List<Labelled> given, Term goal) {
         List<Labelled> usable = new ArrayList<>(given);
         if (kind != Kind.FOLLOWS) {
@@ -169,7 +174,17 @@ public final class Obligations {
         }
         usable.removeIf(premises.leftOutBy(stated, round));
         Sequent sequent = premises.sequent(name, usable, stated.name(), goal);
-        add(kind, claim, name, stated.where(), round, List.of(sequent), premises.sinceStart(given, goal));
+        List<Labelled> consistent = premises.sinceStart(given, goal);
+        return integers.withRanges(new ProofObligation(
+                kind,
+                claim,
+                name,
+                stated.where(),
+                round,
+                List.of(sequent),
+                consistent,
+                OperationOrigin.STATEMENT,
+                List.of()));
     }
 
     /**
@@ -394,19 +409,15 @@ public final class Obligations {
 
             List<Labelled> given = premises.stepping(round);
             given.addAll(from);
-            for (GuidedClaim condition : link.conditions()) {
-                condition.at(round).ifPresent(at -> {
-                    given.add(new Labelled(condition.name(), at.formula()));
-                    given.addAll(Arrivals.unaltered(premises.relation(round), at.formula()));
-                });
-            }
+            given.addAll(premises.conditions(link, round));
             GuidedClaim then = link.reached();
             Term goal = system.after(
                     round,
                     Terms.implies(
                             reuse.reached(chain, i),
                             WitnessInstantiation.goal(then, then.at(next(round)).orElseThrow())));
-            addGuided(Kind.LINK, chain.name(), step + then.name(), then, round, given, goal);
+            add(guided(Kind.LINK, chain.name(), step + then.name(), then, round, given, goal)
+                    .ofLink(i));
             reuse.ofLink(chain, i).ifPresent(this::settleLast);
             reached = Optional.of(link.reached());
         }

@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.MailboxAxioms;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -247,6 +248,25 @@ public final class Premises {
     /** The lemmas, in the order stated. */
     List<GuidedClaim> lemmas() {
         return system.claims().stream().filter(GuidedClaim::isLemma).toList();
+    }
+
+    /** The lemmas about a round. */
+    List<Labelled> lemmasOf(int round) {
+        return lemmas().stream()
+                .flatMap(lemma -> lemma.at(round).map(at -> new Labelled(lemma.name(), at.formula())).stream())
+                .toList();
+    }
+
+    /** What is true of a good round besides the assumptions. */
+    List<Labelled> conditions(GoodRoundChain.Link link, int round) {
+        List<Labelled> premises = new ArrayList<>();
+        for (GuidedClaim condition : link.conditions()) {
+            condition.at(round).ifPresent(at -> {
+                premises.add(new Labelled(condition.name(), at.formula()));
+                premises.addAll(Arrivals.unaltered(relation(round), at.formula()));
+            });
+        }
+        return premises;
     }
 
     /** The lemmas about a round that the proof of a claim may use: all, or for a lemma those stated before it. */

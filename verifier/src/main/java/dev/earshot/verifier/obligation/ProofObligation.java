@@ -7,6 +7,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * @param origin the code whose operations it is about
  * @param ranges the ranges of integers among its hypotheses. They are not among the consistent premises, since their
  *     constants blind the search for a group that satisfies these; but they may contradict them.
+ * @param link the good round of its termination whose claim it proves, counted from 0; absent for other obligations
  *
  * @hidden
  */
@@ -29,7 +31,8 @@ public record ProofObligation(
         List<Sequent> alternatives,
         List<Labelled> consistent,
         OperationOrigin origin,
-        List<Labelled> ranges) {
+        List<Labelled> ranges,
+        OptionalInt link) {
 
     /** Whether every claim about all runs depends on it. */
     public boolean isFoundation() {
@@ -54,8 +57,27 @@ public record ProofObligation(
         ranges = List.copyOf(ranges);
     }
 
+    /** One that does not prove the claim of a good round. */
+    public ProofObligation(
+            Kind kind,
+            String claim,
+            String name,
+            CodePlace where,
+            int round,
+            List<Sequent> alternatives,
+            List<Labelled> consistent,
+            OperationOrigin origin,
+            List<Labelled> ranges) {
+        this(kind, claim, name, where, round, alternatives, consistent, origin, ranges, OptionalInt.empty());
+    }
+
+    ProofObligation ofLink(int number) {
+        return new ProofObligation(
+                kind, claim, name, where, round, alternatives, consistent, origin, ranges, OptionalInt.of(number));
+    }
+
     ProofObligation with(String unique, List<Sequent> sequents, List<Labelled> added) {
-        return new ProofObligation(kind, claim, unique, where, round, sequents, consistent, origin, added);
+        return new ProofObligation(kind, claim, unique, where, round, sequents, consistent, origin, added, link);
     }
 
     /** The obligation as a released record. */
