@@ -27,6 +27,7 @@ import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,10 +47,15 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     private final ClassFiles.Code code;
 
     /** A method of the process, or of one of its parts. */
-    private record Accessor(ClassFiles.Code code, @Nullable SequencePart part) {}
+    private record Accessor(ClassFiles.Code code, @Nullable SequencePart part) {
+        /** Whether it is an author's method, which may as well give a condition of the output as the output itself. */
+        boolean isHelper() {
+            return !code.method().name.equals("output") && !ClassFiles.isOurs(code.owner());
+        }
+    }
 
-    /** The methods through which a claim can ask for the output: {@code output}, and those to which it delegates. */
-    private final Set<Accessor> accessors = new HashSet<>();
+    /** The methods through which a claim may ask for the output: {@code output} and those that it calls, in that order. */
+    private final Set<Accessor> accessors = new LinkedHashSet<>();
 
     OutputReader(Protocol<P> protocol, Machine machine) {
         this.protocol = protocol;
@@ -115,19 +121,34 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         return arguments;
     }
 
+    /**
+     * The claims once for each number of helpers that show the told result. If {@code output()} calls {@code price()}, and
+     * that calls {@code limit()}, then one of these readings holds the teller's price against the process's own limit.
+     */
     private Optional<List<GuidedClaim>> redirected() {
         if (!protocol.telling().isPossible() || accessors.isEmpty()) {
             return Optional.of(List.of());
         }
-        machine.onCall = this::atSource;
-        return claims(protocol.spec());
+        List<Accessor> helpers = accessors.stream().filter(Accessor::isHelper).toList();
+        List<GuidedClaim> readings = new ArrayList<>();
+        for (int shown = 0; shown <= helpers.size(); shown++) {
+            Set<Accessor> told = new HashSet<>(accessors);
+            helpers.subList(shown, helpers.size()).forEach(told::remove);
+            machine.onCall = (called, arguments) -> atSource(told, called, arguments);
+            Optional<List<GuidedClaim>> reading = claims(protocol.spec());
+            if (reading.isEmpty()) {
+                return Optional.empty();
+            }
+            readings.addAll(reading.get());
+        }
+        return Optional.of(readings);
     }
 
     /** An accessor that another one calls already runs at the source. */
-    private List<Val> atSource(ClassFiles.Code called, List<Val> arguments) {
+    private static List<Val> atSource(Set<Accessor> told, ClassFiles.Code called, List<Val> arguments) {
         if (arguments.isEmpty()
                 || !(arguments.get(0) instanceof Val.Process process)
-                || !accessors.contains(new Accessor(called, process.view().part()))
+                || !told.contains(new Accessor(called, process.view().part()))
                 || process.view().moment() == Tense.INITIAL
                 || process.view().started() != null) {
             return arguments;

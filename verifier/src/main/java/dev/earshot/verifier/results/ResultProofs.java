@@ -80,6 +80,7 @@ public final class ResultProofs {
                         .map(formula -> view.ofRedirected(formula, at.round()));
                 Stream.concat(Stream.of(view.ofFields(at.formula(), at.round())), ofCalls)
                         .filter(goal -> !goal.equals(at.formula()))
+                        .distinct()
                         .forEach(goal -> obligations.add(new Obligation(claim, at, goal)));
             }
         }

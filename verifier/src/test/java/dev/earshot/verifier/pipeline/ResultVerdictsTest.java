@@ -51,7 +51,11 @@ class ResultVerdictsTest {
         }
 
         Optional<Integer> price() {
-            return heard && 7 <= budget ? Optional.of(7) : Optional.empty();
+            return heard && 7 <= limit().get() ? Optional.of(7) : Optional.empty();
+        }
+
+        Optional<Integer> limit() {
+            return Optional.of(budget);
         }
 
         @Override
@@ -290,6 +294,21 @@ class ResultVerdictsTest {
         assertThat(notes(report))
                 .containsExactly("output() has a condition on budget and heard, which a told result need not meet; add"
                         + " spec.forbidTelling() if it must, or else spec.allowTelling()");
+    }
+
+    @Test
+    void nor_is_one_that_reads_the_condition_through_a_method_that_output_calls() {
+        List<Specification<Budget>> spellings = List.of(
+                spec -> spec.invariant(
+                        LIMIT,
+                        g -> g.forAll(p -> p.output().isEmpty()
+                                || p.output().get() <= p.limit().get())),
+                spec -> spec.invariant(
+                        LIMIT,
+                        g -> g.forAll(p -> p.price().isEmpty()
+                                || p.price().get() <= p.limit().get())));
+
+        spellings.forEach(claim -> assertWithheld(verify(budget(claim)), ""));
     }
 
     @Tag("heavy")
