@@ -54,7 +54,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** The methods through which a claim may ask for the output: {@code output} and those that it calls, in that order. */
+    /** The methods through which a claim may ask for the output: {@code output} and those that it calls. */
     private final Set<Accessor> accessors = new LinkedHashSet<>();
 
     OutputReader(Protocol<P> protocol, Machine machine) {
@@ -122,18 +122,22 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The claims once for each number of helpers that show the told result. If {@code output()} calls {@code price()}, and
-     * that calls {@code limit()}, then one of these readings holds the teller's price against the process's own limit.
+     * The claims with no helper, each one alone, and all of them showing the told result. If {@code output()} calls
+     * {@code price()} and {@code limit()}, one of these readings holds the teller's price against the process's own limit.
      */
     private Optional<List<GuidedClaim>> redirected() {
         if (!protocol.telling().isPossible() || accessors.isEmpty()) {
             return Optional.of(List.of());
         }
         List<Accessor> helpers = accessors.stream().filter(Accessor::isHelper).toList();
+        Set<List<Accessor>> choices = new LinkedHashSet<>();
+        choices.add(List.of());
+        helpers.forEach(helper -> choices.add(List.of(helper)));
+        choices.add(helpers);
         List<GuidedClaim> readings = new ArrayList<>();
-        for (int shown = 0; shown <= helpers.size(); shown++) {
+        for (List<Accessor> shown : choices) {
             Set<Accessor> told = new HashSet<>(accessors);
-            helpers.subList(shown, helpers.size()).forEach(told::remove);
+            told.removeIf(accessor -> accessor.isHelper() && !shown.contains(accessor));
             machine.onCall = (called, arguments) -> atSource(told, called, arguments);
             Optional<List<GuidedClaim>> reading = claims(protocol.spec());
             if (reading.isEmpty()) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
  * @param functions the state functions on which an output depends
  * @param claims those of the specification, and the goal of each termination under its name. What is known about null
  *     references has not simplified them
- * @param redirected the claims again, with the output of {@link #SOURCE source(p)} for each {@code p.output()}, and once more
- *     for each method to which that may delegate. None if results cannot be told, or if the output is simply a field
+ * @param redirected the claims again, with the output of {@link #SOURCE source(p)} for each {@code p.output()}, and further times
+ *     for the methods to which that may delegate. None if results cannot be told, or if the output is simply a field
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
  * @hidden

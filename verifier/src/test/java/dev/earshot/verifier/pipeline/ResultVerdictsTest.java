@@ -47,7 +47,7 @@ class ResultVerdictsTest {
 
         @Override
         protected Optional<Integer> output() {
-            return price();
+            return limit().isPresent() ? price() : Optional.empty();
         }
 
         Optional<Integer> price() {
