@@ -5,8 +5,11 @@ import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.SmallestGroups;
+import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Part;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -65,7 +68,8 @@ public final class Extract {
 
     /**
      * The ways in which the goal can be shown, one of which is enough; usually there is one. The name says which of
-     * several alternatives is shown.
+     * several alternatives is shown. A goal that a small group refutes in its own round is given with the earlier
+     * rounds of its phase.
      *
      * @throws IllegalArgumentException if there is no such goal
      */
@@ -77,9 +81,24 @@ public final class Extract {
                         () -> new IllegalArgumentException(className + " has no obligation \"" + goal.name() + "\""));
         Prover prover = new Prover(Options.usual().proving());
         List<Part.Way> ways = new ArrayList<>();
-        for (Sequent sequent : wanted.alternatives()) {
+        List<Sequent> sequents = new ComposedObligations(system.orElseThrow())
+                .of(wanted)
+                .filter(any -> isRefuted(prover, wanted.alternatives().get(0)))
+                .map(composed -> List.of(composed.sequent()))
+                .orElse(wanted.alternatives());
+        for (Sequent sequent : sequents) {
             ways.add(new Part.Way(sequent.goal().label(), prover.parts(sequent)));
         }
         return ways;
+    }
+
+    private boolean isRefuted(Prover prover, Sequent sequent) {
+        return !(prover.glance(sequent) instanceof Outcome.Proved)
+                && prover.searched(
+                                List.of(sequent),
+                                SmallestGroups.of(prover, system.orElseThrow()).least())
+                        .get(0)
+                        .refuted()
+                        .isPresent();
     }
 }

@@ -111,7 +111,9 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
 
     /** The labels of the hypotheses that are enough; empty if there is no proof. */
     private static Optional<Set<String>> used(Session session, ProofObligation obligation) {
-        for (Sequent sequent : obligation.alternatives()) {
+        List<Sequent> ways = new ArrayList<>(obligation.alternatives());
+        session.composed().of(obligation).ifPresent(composed -> ways.add(composed.sequent()));
+        for (Sequent sequent : ways) {
             if (session.prove(sequent) instanceof Outcome.Proved proof) {
                 Set<String> labels = new LinkedHashSet<>();
                 for (Labelled hypothesis : session.needed(sequent, proof)) {

@@ -64,8 +64,8 @@ public sealed interface Verdict {
     }
 
     /**
-     * One round, executed by the real code, leads from a state that satisfies the invariants to one that does not. The
-     * first state may be unreachable.
+     * Rounds that the real code has executed lead from a state that satisfies the invariants to one that breaks the
+     * claim. They begin with the first round of a phase, or of the opening. The first state may be unreachable.
      *
      * @param parts which parts of the claim are false in the other state; none if that cannot be determined
      * @param hint the next step, as a sentence; may be empty

@@ -14,9 +14,11 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.InvariantSuggestions;
+import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.routine.OverflowExplainer;
+import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -60,7 +62,7 @@ final class FalseObligationAdviser {
         if (leftOut.stream().allMatch(premise -> model.holds(premise.formula(), Map.of()))) {
             return fromAll(open, model, step);
         }
-        return trials.counterexample(OpenObligation.assuming(open.sequent(), leftOut))
+        return trials.counterexample(open.assuming(leftOut))
                 .map(whole -> fromAll(open, new SolverModelView(open.system(), whole), Optional.empty())
                         .because(ProofAdviser.RESTRICTED + ", nor from all invariants and lemmas"))
                 .orElseGet(() -> tooFew(open, model, leftOut));
@@ -73,14 +75,29 @@ final class FalseObligationAdviser {
         if (claim.isEmpty() || open.isInitial()) {
             return List.of();
         }
-        List<Labelled> all = new ArrayList<>(open.obligation().consistent());
-        if (open.isAcrossRound()) {
-            all.addAll(new Premises(open.system())
-                    .lemmasFor(claim.get(), open.obligation().round()));
-        }
+        List<Labelled> all = open.composed().isPresent() ? ofPhase(open) : ofRound(open, claim.get());
         all.removeAll(open.sequent().hypotheses());
         all.removeIf(
                 premise -> open.system().presence().stream().anyMatch(found -> OpenObligation.isOf(premise, found)));
+        return all;
+    }
+
+    /** The stated claims that the composed obligation would have without {@code using}. */
+    private static List<Labelled> ofPhase(OpenObligation open) {
+        ComposedObligation composed = open.composed().orElseThrow();
+        List<Labelled> all = new ArrayList<>(composed.phase().premises(open.step()));
+        ofRound(open, open.claim().orElseThrow())
+                .forEach(each -> all.add(composed.phase().at(open.step(), each)));
+        all.removeIf(premise -> open.system().claims().stream().noneMatch(it -> OpenObligation.isOf(premise, it)));
+        return all;
+    }
+
+    private static List<Labelled> ofRound(OpenObligation open, GuidedClaim claim) {
+        List<Labelled> all = new ArrayList<>(open.obligation().consistent());
+        if (open.isAcrossRound()) {
+            all.addAll(new Premises(open.system())
+                    .lemmasFor(claim, open.obligation().round()));
+        }
         return all;
     }
 
@@ -93,21 +110,21 @@ final class FalseObligationAdviser {
                     .filter(premise -> !OpenObligation.isOf(premise, claim))
                     .toList();
             if (fewer.size() < needed.size()) {
-                if (trials.holds(OpenObligation.assuming(open.sequent(), fewer))) {
+                if (trials.holds(open.assuming(fewer))) {
                     needed = fewer;
                 } else {
                     names.add(claim.name());
                 }
             }
         }
-        Sequent mended = OpenObligation.assuming(open.sequent(), needed);
+        Sequent mended = open.assuming(needed);
         String result = trials.proves(mended)
                 ? "then this obligation is proved"
                 : "then no counterexample is found in small groups";
-        Example example = model.example(
+        Example example = open.example(
+                model.structure(),
                 Example.Source.MODEL,
-                "a counterexample of the solver that satisfies only what using(…) names",
-                open.obligation().round());
+                "a counterexample of the solver that satisfies only what using(…) names");
         return new SuggestedStep(
                         "the proof needs more than using(…) allows it",
                         "add " + AdviceFormatting.arguments(names) + " to " + open.proof() + ".using(…); " + result)
@@ -118,8 +135,11 @@ final class FalseObligationAdviser {
     private ClaimAdvice fromAll(OpenObligation open, SolverModelView model, Optional<Trace> step) {
         Optional<Example> example = step.isPresent()
                 ? Optional.empty()
-                : Optional.of(model.example(
-                        Example.Source.MODEL, NOT_EXECUTED, open.obligation().round()));
+                : Optional.of(open.view(model.structure(), 0)
+                        .example(
+                                Example.Source.MODEL,
+                                NOT_EXECUTED,
+                                open.round(0).index()));
         if (open.kind() == Obligation.Kind.IN_RANGE) {
             return overflow(open).of(Cause.CLAIM, example);
         }
@@ -135,7 +155,7 @@ final class FalseObligationAdviser {
                             "make the condition of spec.enforce false for them")
                     .of(Cause.CLAIM, example);
         }
-        Optional<TieBreakDetector.Tie> tie = TieBreakDetector.deciding(open.sequent(), open.round(), model, trials);
+        Optional<TieBreakDetector.Tie> tie = TieBreakDetector.deciding(open, model.structure(), trials);
         // what was inferred for an earlier claim closes this one too, so there is nothing else to do
         SuggestedStep next = (inferred == null ? Optional.<SuggestedStep>empty() : inferred(open))
                 .or(() -> new RestatementAdviser(open, model, trials).step())
@@ -196,18 +216,8 @@ final class FalseObligationAdviser {
         String watched = open.kind() == Obligation.Kind.DEFINED ? Violation.DEFINEDNESS : open.name();
         List<String> fields = step.map(trace -> new RelevantFieldFinder(protocol, trace, watched).fields())
                 .orElse(List.of());
-        boolean followsLink = open.kind() == Obligation.Kind.LINK
-                && !open.termination()
-                        .orElseThrow()
-                        .links()
-                        .get(0)
-                        .reached()
-                        .name()
-                        .equals(open.sequent().goal().label());
-        String next = (followsLink
-                        ? "strengthen the preceding then(…) so that it"
-                        : "state an invariant" + after(open) + " that")
-                + " excludes " + (step.isPresent() ? "the first state" : "this state");
+        String next = "state an invariant" + after(open) + " that excludes "
+                + (step.isPresent() ? "the first state" : "this state");
         if (!fields.isEmpty()) {
             List<String> silent =
                     fields.stream().filter(field -> !isMentioned(open, field)).toList();
@@ -226,18 +236,16 @@ final class FalseObligationAdviser {
         return new SuggestedStep(
                 "it does not follow from the invariants"
                         + (open.kind() == Obligation.Kind.LINK
-                                ? " and the conditions of this good round"
+                                ? " and the conditions of "
+                                        + (open.step() > 0 ? "these good rounds" : "this good round")
                                 : ", yet no run was found that breaks it, so an invariant is probably missing"),
                 next);
     }
 
-    /** Whether an invariant, or the claim of the preceding good round, speaks of the field before this round. */
+    /** Whether an invariant, or the start of the termination, speaks of the field in the first state. */
     private static boolean isMentioned(OpenObligation open, String field) {
         List<GuidedClaim> stated = new ArrayList<>(open.system().claims());
-        open.termination().ifPresent(chain -> {
-            chain.start().ifPresent(stated::add);
-            chain.links().forEach(link -> stated.add(link.reached()));
-        });
+        open.termination().flatMap(GoodRoundChain::start).ifPresent(stated::add);
         Set<Function> mentioned = new HashSet<>();
         open.sequent().hypotheses().stream()
                 .filter(premise ->

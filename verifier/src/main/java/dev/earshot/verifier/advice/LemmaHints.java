@@ -10,6 +10,8 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.Tense;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +33,8 @@ final class LemmaHints {
     LemmaHints(OpenObligation open, AdviceChecker trials) {
         this.open = open;
         this.trials = trials;
-        this.spoken = Rewriting.functions(open.sequent().goal().formula());
+        this.spoken = Rewriting.functions(
+                open.obligation().alternatives().get(0).goal().formula());
     }
 
     /** For an obligation across a round. A lemma is advised only if the round changes a field of the claim. */
@@ -44,8 +47,8 @@ final class LemmaHints {
         }
         Optional<String> only = kept.keySet().stream()
                 .limit(TRIED)
-                .filter(field -> trials.glance(OpenObligation.assuming(
-                        open.sequent(), List.of(new Labelled(field + " stays", kept.get(field))))))
+                .filter(field -> trials.glance(
+                        open.assuming(List.of(new Labelled(field + " stays", open.at(open.step(), kept.get(field)))))))
                 .findFirst();
         String fields = only.orElseGet(() -> joined(List.copyOf(kept.keySet())));
         return only.map(field -> round + " is proved for " + claim + " where it leaves " + field + " unchanged, so ")
@@ -60,6 +63,15 @@ final class LemmaHints {
         return open.round().updates().stream()
                 .anyMatch(update ->
                         Rewriting.contains(update.value(), part -> part instanceof Bind bind && bind.is(Binder.COUNT)));
+    }
+
+    /** For an obligation that needs the earlier rounds of its phase. What is stated in between divides its proof. */
+    String intermediate() {
+        RoundRelation before = open.round(open.step() - 1);
+        String what = open.kind() == Obligation.Kind.LINK
+                ? "what holds after good round " + open.step() + " in its then(…)"
+                : "what holds before " + open.round().name() + " as an invariant .after(" + open.literal(before) + ")";
+        return "this proof begins at " + open.round(0).name() + "; to divide it, state " + what;
     }
 
     /** For an obligation about one state. */

@@ -43,11 +43,7 @@ final class OpenCaseExample {
         String what = "no counterexample, but a state in which the premises hold"
                 + (inCase.isPresent() ? " and the open case applies" : "");
         return inCase.or(() -> telling(open, premises, trials))
-                .map(state -> new SolverModelView(open.system(), state)
-                        .example(
-                                Example.Source.OPEN_CASE,
-                                what,
-                                open.obligation().round()));
+                .map(state -> open.example(state, Example.Source.OPEN_CASE, what));
     }
 
     /** If possible, a state whose parameters are positive: with f = 0 it shows no fault. */
@@ -63,7 +59,7 @@ final class OpenCaseExample {
 
     /** If possible, a state in which the round changes what the goal speaks of. */
     private static Optional<Structure> changing(OpenObligation open, List<Labelled> premises, AdviceChecker trials) {
-        Term goal = open.sequent().goal().formula();
+        Term goal = open.obligation().alternatives().get(0).goal().formula();
         Set<Function> spoken = Rewriting.functions(goal);
         List<Term> changes = new ArrayList<>();
         for (Layout.Update update : open.round().updates()) {
@@ -77,8 +73,8 @@ final class OpenCaseExample {
                 OpenObligation.both(premises, List.of(open.sequent().goal()));
         return (changes.isEmpty()
                         ? Optional.<Structure>empty()
-                        : trials.state(
-                                OpenObligation.both(holding, List.of(new Labelled("a change", Terms.or(changes))))))
+                        : trials.state(OpenObligation.both(
+                                holding, List.of(new Labelled("a change", open.at(open.step(), Terms.or(changes)))))))
                 .or(() -> trials.state(holding));
     }
 

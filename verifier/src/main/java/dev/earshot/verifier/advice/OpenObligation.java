@@ -1,8 +1,12 @@
 package dev.earshot.verifier.advice;
 
+import dev.earshot.verifier.diagnosis.Example;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -15,11 +19,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An obligation that is not proved, with its place in the algorithm. */
-record OpenObligation(RoundSystem system, ProofObligation obligation) {
-    /** The sequent with more hypotheses. */
-    static Sequent assuming(Sequent sequent, List<Labelled> more) {
-        return new Sequent(sequent.name(), both(sequent.hypotheses(), more), sequent.goal());
+/**
+ * An obligation that is not proved, with its place in the algorithm.
+ *
+ * @param composed its form with the earlier rounds of its phase, if that is the one that is open
+ */
+record OpenObligation(RoundSystem system, ProofObligation obligation, Optional<ComposedObligation> composed) {
+    /** The sequent with more hypotheses, which may speak of any field. */
+    Sequent assuming(List<Labelled> more) {
+        Sequent whole = whole();
+        return new Sequent(whole.name(), both(whole.hypotheses(), more), whole.goal());
+    }
+
+    /** The sequent with the definitions of the fields outside the cone of its goal. */
+    private Sequent whole() {
+        return composed.map(ComposedObligation::complete).orElseGet(this::sequent);
     }
 
     static List<Labelled> both(List<Labelled> first, List<Labelled> second) {
@@ -32,7 +46,45 @@ record OpenObligation(RoundSystem system, ProofObligation obligation) {
     }
 
     Sequent sequent() {
-        return obligation.alternatives().get(0);
+        return asked().alternatives().get(0);
+    }
+
+    /** The form that is open. */
+    ProofObligation asked() {
+        return composed.map(ComposedObligation::composed).orElse(obligation);
+    }
+
+    /** The number of rounds before its own that the sequent has. */
+    int step() {
+        return composed.map(ComposedObligation::step).orElse(0);
+    }
+
+    /** The round in a step of the sequent. */
+    RoundRelation round(int step) {
+        return composed.map(it -> it.phase().round(step)).orElseGet(this::round);
+    }
+
+    /** A formula about a single round, in the symbols of a step of the sequent. */
+    Term at(int step, Term formula) {
+        return composed.map(it -> it.phase().at(step, formula)).orElse(formula);
+    }
+
+    /** What a model of the sequent says of a step. */
+    SolverModelView view(Structure model, int step) {
+        return new SolverModelView(
+                system, composed.map(it -> it.phase().projected(model, step)).orElse(model));
+    }
+
+    /** The state at which the obligation's own round starts in a model of the sequent. */
+    Example example(Structure model, Example.Source source, String what) {
+        return view(model, step()).example(source, what, obligation.round());
+    }
+
+    /** The form of another system's obligation that corresponds to this one's. */
+    Sequent inSameForm(ComposedObligations ofSystem, ProofObligation other) {
+        return composed.isPresent()
+                ? ofSystem.sequent(other)
+                : other.alternatives().get(0);
     }
 
     Obligation.Kind kind() {
@@ -43,14 +95,11 @@ record OpenObligation(RoundSystem system, ProofObligation obligation) {
         return system.rounds().get(obligation.round());
     }
 
-    /** The round at whose end this one starts, as in {@code Vote.class}. */
+    /** The round at whose end the first state of the sequent is, as in {@code Vote.class}. */
     String previous() {
-        int rounds = system.rounds().size();
-        return literal(system.rounds()
-                .get(
-                        obligation.round() == system.places().opening()
-                                ? rounds - 1
-                                : Math.max(0, obligation.round() - 1)));
+        int first = round(0).index();
+        int last = system.rounds().size() - 1;
+        return literal(system.rounds().get(first == system.places().opening() ? last : Math.max(0, first - 1)));
     }
 
     /** Qualified, since a generic algorithm's rounds must be. */
@@ -117,6 +166,6 @@ record OpenObligation(RoundSystem system, ProofObligation obligation) {
         Term goal = kind() == Obligation.Kind.INITIAL
                 ? system.initially(formula)
                 : claim().filter(this::isShifted).isPresent() ? system.after(obligation.round(), formula) : formula;
-        return sequent().withGoal(sequent().goal().label(), goal);
+        return whole().withGoal(sequent().goal().label(), at(step(), goal));
     }
 }

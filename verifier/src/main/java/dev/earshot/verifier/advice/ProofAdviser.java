@@ -3,10 +3,12 @@ package dev.earshot.verifier.advice;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.advice.ClaimAdvice.SuggestedStep;
+import dev.earshot.verifier.counterexample.IntegerShrinker;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.InvariantSuggestions;
+import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.Premises;
@@ -15,7 +17,9 @@ import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -33,6 +37,7 @@ public final class ProofAdviser {
     private final RoundSystem system;
     private final AdviceChecker trials;
     private final FalseObligationAdviser falseObligations;
+    private final Map<ProofObligation, ComposedObligation> composed = new HashMap<>();
 
     /**
      * An adviser with a fresh budget.
@@ -52,16 +57,32 @@ public final class ProofAdviser {
         this.falseObligations = new FalseObligationAdviser(protocol, trials, invalid, inference);
     }
 
+    /** Lets the advice on these obligations be about their composed forms, in whose symbols their models then are. */
+    public ProofAdviser composing(Map<ProofObligation, ComposedObligation> forms) {
+        composed.putAll(forms);
+        return this;
+    }
+
+    private OpenObligation open(ProofObligation obligation) {
+        return new OpenObligation(system, obligation, Optional.ofNullable(composed.get(obligation)));
+    }
+
+    /** The counterexample with numbers that are easier to read. */
+    public Structure shrunk(ProofObligation obligation, Structure counterexample) {
+        return composed.containsKey(obligation)
+                ? IntegerShrinker.in(counterexample, composed.get(obligation).complete())
+                : IntegerShrinker.in(counterexample, obligation);
+    }
+
     /** Whether the author's {@code using} removes premises of the obligation. */
     public boolean isRestricted(ProofObligation obligation) {
-        return !FalseObligationAdviser.leftOut(new OpenObligation(system, obligation))
-                .isEmpty();
+        return !FalseObligationAdviser.leftOut(open(obligation)).isEmpty();
     }
 
     /** A counterexample to the obligation in a small group, if one is found. */
     public Optional<Structure> counterexample(ProofObligation obligation) {
         return obligation.alternatives().size() == 1
-                ? trials.counterexample(obligation.alternatives().get(0))
+                ? trials.counterexample(open(obligation).sequent())
                 : Optional.empty();
     }
 
@@ -71,7 +92,7 @@ public final class ProofAdviser {
      * @param step the counterexample as the real code executed it, if it did
      */
     public ClaimAdvice ofFalse(ProofObligation obligation, Structure counterexample, Optional<Trace> step) {
-        return falseObligations.of(new OpenObligation(system, obligation), counterexample, step);
+        return falseObligations.of(open(obligation), counterexample, step);
     }
 
     /**
@@ -90,11 +111,11 @@ public final class ProofAdviser {
      */
     public ClaimAdvice ofOpen(
             ProofObligation obligation, Failure failure, Optional<String> failing, List<ProofObligation> siblings) {
-        OpenObligation open = new OpenObligation(system, obligation);
+        OpenObligation open = open(obligation);
         if (obligation.alternatives().isEmpty()) {
             return unread(open);
         }
-        if (failure.leaf().isEmpty() && session.possibility(obligation) != Session.Possibility.SEEN) {
+        if (failure.leaf().isEmpty() && session.possibility(open.asked()) != Session.Possibility.SEEN) {
             return new SatisfiabilityAdviser(system, trials).ofPremises(open);
         }
         if (obligation.kind() == Obligation.Kind.IN_RANGE) {
@@ -107,9 +128,7 @@ public final class ProofAdviser {
                         .finding(
                                 failure,
                                 failing,
-                                siblings.stream()
-                                        .map(each -> new OpenObligation(system, each))
-                                        .toList());
+                                siblings.stream().map(this::open).toList());
     }
 
     /** For a reachable claim, or the start of a termination, that no run was found to reach. */

@@ -3,11 +3,10 @@ package dev.earshot.verifier.advice;
 import static dev.earshot.verifier.advice.AdviceFormatting.quoted;
 
 import dev.earshot.verifier.advice.ClaimAdvice.SuggestedStep;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -35,44 +34,18 @@ final class RestatementAdviser {
 
     /** The first change after which the obligation is proved. */
     Optional<SuggestedStep> step() {
-        return repeated()
-                .or(() -> system.claims().stream()
-                        .flatMap(claim -> widened(claim).or(() -> asInvariant(claim)).stream())
-                        .findFirst());
+        return system.claims().stream()
+                .flatMap(claim -> widened(claim).or(() -> asInvariant(claim)).stream())
+                .findFirst();
     }
 
     private boolean excludes(StatedClaim.At at) {
         return !model.holds(at.formula(), Map.of());
     }
 
-    /** A claim of an earlier good round that the one before this round does not repeat. */
-    private Optional<SuggestedStep> repeated() {
-        if (open.kind() != Obligation.Kind.LINK) {
-            return Optional.empty();
-        }
-        GoodRoundChain chain = open.termination().orElseThrow();
-        List<GuidedClaim> earlier = new ArrayList<>(chain.start().stream().toList());
-        chain.links().stream()
-                .map(GoodRoundChain.Link::reached)
-                .takeWhile(
-                        reached -> !reached.name().equals(open.sequent().goal().label()))
-                .forEach(earlier::add);
-        for (int i = earlier.size() - 2; i >= 0; i--) {
-            GuidedClaim claim = earlier.get(i);
-            Labelled again = new Labelled(claim.name(), claim.at().get(0).formula());
-            if (excludes(claim.at().get(0)) && trials.proves(OpenObligation.assuming(open.sequent(), List.of(again)))) {
-                return Optional.of(new SuggestedStep(
-                        "a good round knows only the then(…) before it, and this one needs " + quoted(claim.name()),
-                        "repeat " + quoted(claim.name()) + " in each then(…) up to "
-                                + quoted(earlier.get(earlier.size() - 1).name()) + "; with it, this round is proved"));
-            }
-        }
-        return Optional.empty();
-    }
-
     /** An invariant that is stated after other rounds only. */
     private Optional<SuggestedStep> widened(GuidedClaim claim) {
-        int round = open.obligation().round();
+        int round = open.round(0).index();
         if (!claim.isInvariant() || claim.at().isEmpty() || claim.at(round).isPresent()) {
             return Optional.empty();
         }
@@ -92,7 +65,7 @@ final class RestatementAdviser {
     private Optional<SuggestedStep> asInvariant(GuidedClaim claim) {
         boolean isOfNow = claim.kind() == StatedClaim.Kind.PROPERTY;
         if (!(isOfNow || claim.kind() == StatedClaim.Kind.PROPERTY_SINCE_START)
-                || claim.at(open.obligation().round()).filter(this::excludes).isEmpty()) {
+                || claim.at(open.round(0).index()).filter(this::excludes).isEmpty()) {
             return Optional.empty();
         }
         StatedClaim.Kind kind = isOfNow ? StatedClaim.Kind.INVARIANT : StatedClaim.Kind.INVARIANT_SINCE_START;
@@ -118,8 +91,18 @@ final class RestatementAdviser {
                 .filter(each -> each.claim().equals(invariant.name())
                         || each.name().equals(open.obligation().name()))
                 .toList();
-        return asked.stream().allMatch(each -> trials.holds(each.alternatives().get(0)))
-                && asked.stream()
-                        .allMatch(each -> trials.proves(each.alternatives().get(0)));
+        ComposedObligations composed = new ComposedObligations(changed);
+        List<Sequent> sequents = new ArrayList<>();
+        for (ProofObligation each : asked) {
+            Sequent own = each.alternatives().get(0);
+            if (trials.holds(own)) {
+                sequents.add(own);
+            } else if (composed.of(each).isPresent() && trials.holds(composed.sequent(each))) {
+                sequents.add(composed.sequent(each));
+            } else {
+                return false;
+            }
+        }
+        return sequents.stream().allMatch(trials::proves);
     }
 }

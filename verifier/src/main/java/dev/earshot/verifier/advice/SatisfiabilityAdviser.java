@@ -87,7 +87,7 @@ final class SatisfiabilityAdviser {
 
     /** For an obligation whose premises no small group was found to satisfy. */
     ClaimAdvice ofPremises(OpenObligation open) {
-        List<Labelled> all = open.obligation().consistent();
+        List<Labelled> all = open.asked().consistent();
         String evidence = "no small group satisfies the premises, so they may contradict each other";
         for (int i = all.size() - 1; i >= 0 && trials.hasBudget(); i--) {
             Labelled premise = all.get(i);
@@ -103,9 +103,9 @@ final class SatisfiabilityAdviser {
                         .of(
                                 Cause.CLAIM,
                                 Optional.of(example(
-                                        state.get(),
+                                        open.view(state.get(), 0).structure(),
                                         "a state that satisfies all premises but " + name,
-                                        open.obligation().round())));
+                                        open.round(0).index())));
             }
         }
         return new SuggestedStep(

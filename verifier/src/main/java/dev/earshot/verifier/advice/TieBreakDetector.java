@@ -2,12 +2,12 @@ package dev.earshot.verifier.advice;
 
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.RoundRelation;
 import java.util.ArrayList;
@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Finds the counterexamples that need {@code maxBy} or {@code any} to choose between different messages. */
 final class TieBreakDetector {
@@ -28,16 +29,23 @@ final class TieBreakDetector {
     private TieBreakDetector() {}
 
     /** A tie in the model without which no group of that size has a counterexample to the sequent. */
-    static Optional<Tie> deciding(Sequent sequent, RoundRelation round, SolverModelView model, AdviceChecker trials) {
+    static Optional<Tie> deciding(OpenObligation open, Structure model, AdviceChecker trials) {
+        return IntStream.rangeClosed(0, open.step())
+                .boxed()
+                .flatMap(step -> inStep(open, step, open.view(model, step), trials).stream())
+                .findFirst();
+    }
+
+    private static Optional<Tie> inStep(OpenObligation open, int step, SolverModelView model, AdviceChecker trials) {
+        RoundRelation round = open.round(step);
         for (MailboxOperator operator : round.operators()) {
             boolean isOfMaximum = operator.kind() == MailboxOperator.Kind.ARG_MAX;
             if ((isOfMaximum || operator.kind() == MailboxOperator.Kind.ANY)
                     && operator.sender().sort() == Sort.PID
                     && model.structure().functions().contains(operator.function())) {
                 Optional<String> tie = tie(operator, round, model, 0, Map.of());
-                if (tie.isPresent()
-                        && trials.holdsUpTo(OpenObligation.assuming(sequent, List.of(noTie(operator, round))))
-                                >= model.n()) {
+                Labelled none = new Labelled("no tie", open.at(step, noTie(operator, round)));
+                if (tie.isPresent() && trials.holdsUpTo(open.assuming(List.of(none))) >= model.n()) {
                     return Optional.of(new Tie(isOfMaximum, tie.get()));
                 }
             }
@@ -53,7 +61,7 @@ final class TieBreakDetector {
         return Terms.and(operator.member(), key);
     }
 
-    private static Labelled noTie(MailboxOperator operator, RoundRelation round) {
+    private static Term noTie(MailboxOperator operator, RoundRelation round) {
         List<Term> same = new ArrayList<>();
         Var sender = operator.sender();
         SolverModelView.arriving(round, operator.receivers().get(0), sender).map(part -> {
@@ -68,7 +76,7 @@ final class TieBreakDetector {
             return part;
         });
         Term body = Terms.forAll(sender, Terms.implies(eligible(operator), Terms.and(same)));
-        return new Labelled("no tie", Terms.forAll(operator.receivers(), body));
+        return Terms.forAll(operator.receivers(), body);
     }
 
     /** The first tie, for any values of the receivers from this one on. */

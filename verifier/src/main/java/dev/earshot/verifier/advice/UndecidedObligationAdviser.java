@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
@@ -119,11 +120,8 @@ final class UndecidedObligationAdviser {
         return open.reading()
                 .filter(at -> !given().isEmpty())
                 .flatMap(at -> trials.counterexample(open.showing(WitnessInstantiation.only(given(), at.formula()))))
-                .map(state -> new SolverModelView(open.system(), state)
-                        .example(
-                                Example.Source.OPEN_CASE,
-                                "a state in which the witness does not give the claim",
-                                open.obligation().round()));
+                .map(state -> open.example(
+                        state, Example.Source.OPEN_CASE, "a state in which the witness does not give the claim"));
     }
 
     private List<Witness> choosing(StatedClaim.At at, Term process) {
@@ -173,11 +171,14 @@ final class UndecidedObligationAdviser {
         if (open.isInitial() || open.claim().isEmpty()) {
             return Optional.empty();
         }
+        ComposedObligations composed = new ComposedObligations(open.system());
         List<Sequent> whole = Obligations.of(open.system()).stream()
                 .filter(each -> each.claim().equals(open.obligation().claim())
                         && each.kind() == open.kind()
-                        && new OpenObligation(open.system(), each).name().equals(open.name()))
-                .map(each -> each.alternatives().get(0))
+                        && new OpenObligation(open.system(), each, Optional.empty())
+                                .name()
+                                .equals(open.name()))
+                .map(each -> open.inSameForm(composed, each))
                 .toList();
         List<GuidedClaim> stated = open.system().claims().stream()
                 .filter(claim -> !claim.name().equals(open.name())
@@ -229,6 +230,9 @@ final class UndecidedObligationAdviser {
                 .filter(at -> fits(at, P) || fits(at, inTurn(Terms.integer(0))))
                 .filter(at -> open.claim().orElseThrow().guidance().witnesses().isEmpty())
                 .isPresent();
+        if (open.step() > 0) {
+            return new LemmaHints(open, trials).intermediate();
+        }
         if (open.claim().filter(GuidedClaim::isLemma).isPresent()) {
             return "weaken this lemma to what the other proofs need, or simplify the code of "
                     + open.round().name() + " that it speaks of";

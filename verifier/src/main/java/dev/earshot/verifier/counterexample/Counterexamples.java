@@ -15,6 +15,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
@@ -22,10 +23,14 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedPhase;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.obligation.OperationOrigin;
@@ -51,7 +56,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Executes models that refute obligations: the state of the model is restored in real processes, the round is run by
+ * Executes models that refute obligations: the state of the model is restored in real processes, the rounds are run by
  * the real code, and the claim, as its author wrote it, is evaluated. A model that does not reproduce is not shown.
  *
  * @param <P> the processes
@@ -62,6 +67,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         /** The protocol with these parameters. */
         Protocol<P> load(Map<String, Integer> parameters);
     }
+
+    private static final String SOME_INTEGERS =
+            " does not reproduce; the search has only some of the integers that the round ranges over";
 
     private final Loader<P> loader;
     private final RoundSystem system;
@@ -115,9 +123,58 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
      */
     @Internal
     public Execution execute(ProofObligation obligation, Structure structure) {
+        return execute(obligation, structure, EarlierRounds.NONE);
+    }
+
+    /**
+     * Executes, from the start of its phase, a counterexample to the complete sequent of a composed obligation.
+     *
+     * @hidden
+     */
+    @Internal
+    public Execution execute(ComposedObligation obligation, Structure model) {
+        return execute(
+                obligation.single(),
+                obligation.phase().projected(model, obligation.step()),
+                EarlierRounds.of(system, obligation, model));
+    }
+
+    /**
+     * The complete sequent, for the counterexamples that the code can follow: it breaks ties as the code does, and no
+     * operation fails unless the obligation is about that.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Sequent executable(ComposedObligation obligation) {
+        ComposedPhase phase = obligation.phase();
+        Sequent complete = obligation.complete();
+        List<Labelled> hypotheses = new ArrayList<>(complete.hypotheses());
+        for (int step = 0; step <= obligation.step(); step++) {
+            OperationOrigin.Stage reached = step < obligation.step()
+                    ? OperationOrigin.Stage.ROUND_END
+                    : obligation.single().kind() == Kind.FOLLOWS
+                            ? OperationOrigin.Stage.ROUND_START
+                            : obligation.single().origin().stage();
+            List<Labelled> more = new ArrayList<>();
+            if (reached.isAfter(OperationOrigin.Stage.ROUND_START)) {
+                more.addAll(Runs.choicesOfCode(phase.round(step)));
+            }
+            // the large constants of the conditions against overflow would blind the search
+            phase.round(step).defined().stream()
+                    .filter(each -> reached == OperationOrigin.Stage.ROUND_END && !each.isInRange())
+                    .forEach(each -> more.add(new Labelled(each.what(), each.closed())));
+            for (Labelled each : more) {
+                hypotheses.add(phase.at(step, each));
+            }
+        }
+        return new Sequent(complete.name(), hypotheses, complete.goal());
+    }
+
+    private Execution execute(ProofObligation obligation, Structure structure, EarlierRounds earlier) {
         StructureReader decoding = new StructureReader(system, structure);
         try {
-            return execute(obligation, decoding, structure);
+            return execute(obligation, decoding, structure, earlier);
         } catch (JavaValues.Rejected e) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " there is a record that its constructor does not make: "
@@ -159,12 +216,20 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 .findFirst();
     }
 
+    private static Optional<Definedness> broken(Predicate<Definedness> kind, EarlierRounds.Step step) {
+        return step.relation().defined().stream()
+                .filter(kind)
+                .filter(each -> !holds(each.closed(), step.structure()))
+                .findFirst();
+    }
+
     /** Whether the formula holds in the model; values that the model leaves open are taken as decoded. */
     private static boolean holds(Term formula, Structure model) {
         return Evaluator.holds(formula, StructureReader.completed(model, formula));
     }
 
-    private Execution execute(ProofObligation obligation, StructureReader decoding, Structure structure) {
+    private Execution execute(
+            ProofObligation obligation, StructureReader decoding, Structure structure, EarlierRounds earlier) {
         Map<String, Integer> parameters = new LinkedHashMap<>();
         system.parameters().forEach(it -> parameters.put(Vocabulary.fieldOf(it), decoding.parameter(it)));
         if (decoding.phase() >= Limits.ROUNDS / system.rounds().size()
@@ -188,7 +253,10 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                             ? "it is false for some inputs"
                             : "it is false in " + state + ", of " + group(decoding));
         }
-        Optional<Definedness> overflow = broken(Definedness::isInRange, obligation, structure);
+        Optional<Definedness> overflow = earlier.steps().stream()
+                .flatMap(step -> broken(Definedness::isInRange, step).stream())
+                .findFirst()
+                .or(() -> broken(Definedness::isInRange, obligation, structure));
         if (overflow.isPresent()) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " an integer leaves its type, and the code goes on with another one: "
@@ -198,15 +266,22 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         RoundRelation relation = system.rounds().get(obligation.round());
         int round = initial ? 0 : system.places().round(decoding.phase(), obligation.round());
         boolean steps = !initial && obligation.kind() != Kind.FOLLOWS && !isAboutState(origin);
+        int first = round - earlier.size();
+        List<RecordedCoins.Toss> coins = initial ? decoding.initialCoins() : earlier.coins(first);
+        List<HeardOfSets> heard = earlier.heardOf();
+        if (steps) {
+            coins.addAll(decoding.coins(relation, round));
+            heard.add(decoding.heardOf(relation));
+        }
         Schedule schedule = new Schedule(
                 protocol.type().getName(),
                 parameters,
                 decoding.inputs(),
                 decoding.coordinators(system.places().phase(round) + 1),
-                initial ? decoding.initialCoins() : steps ? decoding.coins(relation, round) : List.of(),
-                steps ? List.of(decoding.heardOf(relation)) : List.of(),
-                initial ? Optional.empty() : Optional.of(moment(decoding, round)));
-        return run(obligation, relation, structure, decoding, protocol, schedule);
+                coins,
+                heard,
+                initial ? Optional.empty() : Optional.of(moment(earlier.first(decoding), first)));
+        return run(obligation, earlier, structure, decoding, protocol, schedule);
     }
 
     /** Whether a step in lock-step runs that code on the state of the model. */
@@ -238,14 +313,23 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
 
     private Execution run(
             ProofObligation obligation,
-            RoundRelation relation,
+            EarlierRounds earlier,
             Structure structure,
             StructureReader decoding,
             Protocol<P> protocol,
             Schedule schedule) {
+        RoundRelation relation = system.rounds().get(obligation.round());
+        List<HeardOfSets> own =
+                schedule.rounds().subList(earlier.size(), schedule.rounds().size());
+        List<List<List<Object>>> states = new ArrayList<>();
         Lockstep<P> run;
         try {
             run = schedule.start(protocol);
+            states.add(values(run));
+            Optional<Execution> astray = follow(earlier, schedule, run, states);
+            if (astray.isPresent()) {
+                return astray.get();
+            }
             // a state in which a hypothesis throws does not satisfy it, whatever its formula says
             if (obligation.kind() == Kind.KEPT) {
                 goal(obligation, protocol, run);
@@ -253,19 +337,19 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 protocol.brokenGiven(run.now());
             }
             if (obligation.kind() == Kind.KEPT || obligation.kind() == Kind.STEP || obligation.kind() == Kind.LINK) {
-                schedule.brokenAssumption(protocol, conditions(obligation, protocol));
+                (earlier.size() == 0 ? schedule : ofLastRound(schedule, decoding, run.round(), own))
+                        .brokenAssumption(protocol, conditions(obligation, protocol));
             }
         } catch (ProtocolException e) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " an operation is not defined: " + e.getMessage());
         }
-        List<List<List<Object>>> states = new ArrayList<>(List.of(values(run)));
         Optional<Violation> violation = Optional.empty();
         if (obligation.kind() == Kind.ENFORCED || obligation.kind() == Kind.POSSIBLE) {
             violation = assumption(protocol, run, schedule.rounds().get(0), obligation.claim());
         }
         try {
-            for (HeardOfSets heard : schedule.rounds()) {
+            for (HeardOfSets heard : own) {
                 run.step(heard);
                 states.add(values(run));
             }
@@ -273,7 +357,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             violation = Optional.of(
                     new Violation(Violation.DEFINEDNESS, null, e.round() + 1, List.of(e.process()), e.getMessage()));
         }
-        boolean differs = run.hasStepped() && Content.differ(states.get(1), decoding.states(Tense.AFTER));
+        boolean differs = states.size() > earlier.size() + 1
+                && Content.differ(states.get(earlier.size() + 1), decoding.states(Tense.AFTER));
         try {
             if (violation.isEmpty()) {
                 violation = goal(obligation, protocol, run);
@@ -285,16 +370,18 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         if (violation.isPresent()
                 ? violation.get().claim().equals(expected(obligation))
                 : hasInferredGoals && obligation.kind() == Kind.LINK && !differs) {
-            return new Execution.Reproduced(new Trace(
-                    schedule, protocol.fields().names(), withProtocol(protocol, schedule, states), violation));
+            Optional<Violation> named = obligation.kind() == Kind.LINK && earlier.size() > 0
+                    ? violation.map(it -> ofTermination(obligation.claim(), it))
+                    : violation;
+            return new Execution.Reproduced(
+                    new Trace(schedule, protocol.fields().names(), withProtocol(protocol, schedule, states), named));
         }
         if (violation.isPresent() && violation.get().claim().equals(Violation.DEFINEDNESS)) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " an operation is not defined: " + violation.get().falsePart());
         }
         if (differs && chooses(relation)) {
-            return new Execution.OnlyWithFreeChoice("in the model " + relation.name()
-                    + " picks another of several messages than the code does when it runs");
+            return freeChoice(relation);
         }
         if (obligation.kind() == Kind.DEFINED && !isExact(obligation, relation)) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
@@ -307,19 +394,84 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                     "the counterexample found among " + group(decoding) + " " + unscheduled.get());
         }
         if (differs && indexes(relation)) {
-            return new Execution.Undefined("the counterexample found among " + group(decoding)
-                    + " does not reproduce; the search has only some of the integers that the round ranges over");
+            return new Execution.Undefined("the counterexample found among " + group(decoding) + SOME_INTEGERS);
         }
         Optional<Definedness> unmodelled = broken(each -> !each.exact(), obligation, structure);
         if (unmodelled.isPresent()) {
-            return new Execution.Undefined("in the counterexample found among " + group(decoding)
-                    + " the code goes on with a value that proofs do not cover: "
-                    + unmodelled.get().where() + " " + unmodelled.get().what() + " is false");
+            return new Execution.Undefined(
+                    "in the counterexample found among " + group(decoding) + uncovered(unmodelled.get()));
         }
         throw new AssertionError("the model that refutes \"" + obligation.name() + "\" of " + protocol.name()
                 + " does not reproduce: the real code gives " + states + " and "
                 + violation.map(it -> "breaks \"" + it.claim() + "\"").orElse("breaks nothing") + "\n" + schedule
                 + "\nthe model says\n" + decoding.states(Tense.AFTER));
+    }
+
+    /** Executes the earlier rounds, and adds their states. Says why, if the code does not do what the model says. */
+    private Optional<Execution> follow(
+            EarlierRounds earlier, Schedule schedule, Lockstep<P> run, List<List<List<Object>>> states) {
+        for (int i = 0; i < earlier.size(); i++) {
+            EarlierRounds.Step step = earlier.steps().get(i);
+            String found = "the counterexample found among " + group(step.decoding());
+            try {
+                run.step(schedule.rounds().get(i));
+            } catch (StepException e) {
+                return Optional.of(
+                        new Execution.Undefined("in " + found + " an operation is not defined: " + e.getMessage()));
+            }
+            states.add(values(run));
+            if (Content.differ(values(run), step.decoding().states(Tense.AFTER))) {
+                return Optional.of(whyDifferent(step, found)
+                        .orElseThrow(() -> new AssertionError(found + " does not reproduce in "
+                                + step.relation().name() + ": the real code gives " + states + "\n" + schedule
+                                + "\nthe model says\n" + step.decoding().states(Tense.AFTER))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Execution> whyDifferent(EarlierRounds.Step step, String found) {
+        if (chooses(step.relation())) {
+            return Optional.of(freeChoice(step.relation()));
+        }
+        return step.decoding()
+                .unscheduled()
+                .map(why -> found + " " + why)
+                .or(() -> Optional.of(found + SOME_INTEGERS).filter(any -> indexes(step.relation())))
+                .or(() -> broken(any -> true, step).map(each -> "in " + found + uncovered(each)))
+                .map(Execution.Undefined::new);
+    }
+
+    private static Execution freeChoice(RoundRelation relation) {
+        return new Execution.OnlyWithFreeChoice("in the model " + relation.name()
+                + " picks another of several messages than the code does when it runs");
+    }
+
+    private static String uncovered(Definedness broken) {
+        return " the code goes on with a value that proofs do not cover: " + broken.where() + " " + broken.what()
+                + " is false";
+    }
+
+    /** The schedule of the obligation's own round alone. */
+    private static Schedule ofLastRound(Schedule whole, StructureReader decoding, int round, List<HeardOfSets> own) {
+        return new Schedule(
+                whole.protocol(),
+                whole.parameters(),
+                whole.inputs(),
+                whole.coordinators(),
+                List.of(),
+                own,
+                Optional.of(moment(decoding, round)));
+    }
+
+    /** The violation under the name that it has in a run with all the good rounds, so that a replay finds it. */
+    private static Violation ofTermination(String termination, Violation ofRound) {
+        return new Violation(
+                termination + ": " + ofRound.claim(),
+                ofRound.where(),
+                ofRound.round(),
+                ofRound.witnesses(),
+                ofRound.falsePart());
     }
 
     /** The same states as an execution gives them, which lets reports show the names of rounds and the messages. */

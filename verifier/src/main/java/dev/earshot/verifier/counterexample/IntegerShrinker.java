@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -54,6 +55,16 @@ public final class IntegerShrinker {
                 model,
                 obligation.alternatives().stream()
                         .flatMap(each -> Stream.concat(Stream.of(each.goal()), each.hypotheses().stream()))
+                        .map(Labelled::formula)
+                        .distinct()
+                        .toList());
+    }
+
+    /** The model of a counterexample to the sequent, with numbers that are easier to read. */
+    public static Structure in(Structure model, Sequent sequent) {
+        return in(
+                model,
+                Stream.concat(Stream.of(sequent.goal()), sequent.hypotheses().stream())
                         .map(Labelled::formula)
                         .distinct()
                         .toList());

@@ -94,18 +94,22 @@ public final class Runs {
         List<Unrolling.Step> choices = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             RoundRelation relation = system.rounds().get(system.places().place(round));
-            List<Labelled> firsts = relation.operators().stream()
-                    .filter(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX)
-                    .filter(it -> Tie.of(it) != Tie.UNKNOWN)
-                    .map(Runs::takesFirst)
-                    .toList();
-            choices.add(new Unrolling.Step(relation.name(), firsts, phase(round)));
+            choices.add(new Unrolling.Step(relation.name(), choicesOfCode(relation), phase(round)));
         }
         List<Labelled> hypotheses = new ArrayList<>(runs.hypotheses());
         hypotheses.addAll(new Unrolling(List.of(), choices)
                 .claiming(runs.name(), new Labelled("none", Terms.and()), Map.of())
                 .hypotheses());
         return new Sequent(runs.name(), hypotheses, runs.goal());
+    }
+
+    /** That each {@code any} and {@code maxBy} of the round takes the sender that the code takes, where that is known. */
+    static List<Labelled> choicesOfCode(RoundRelation relation) {
+        return relation.operators().stream()
+                .filter(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX)
+                .filter(it -> Tie.of(it) != Tie.UNKNOWN)
+                .map(Runs::takesFirst)
+                .toList();
     }
 
     private static Labelled takesFirst(MailboxOperator choice) {

@@ -10,7 +10,6 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.advice.ClaimAdvice;
 import dev.earshot.verifier.advice.ProofAdviser;
-import dev.earshot.verifier.counterexample.IntegerShrinker;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.InvariantSuggestions;
 import dev.earshot.verifier.obligation.Obligation;
@@ -73,7 +72,8 @@ final class OpenClaimAdvice {
                         invalid,
                         InvariantSuggestions.EFFORT));
         this.asking = once(() -> new Asking(
-                new ProofAdviser(protocol, session, options.proving(), invalid, inference),
+                new ProofAdviser(protocol, session, options.proving(), invalid, inference)
+                        .composing(decisions.composed()),
                 session.model(),
                 context.obligations,
                 outcomes,
@@ -218,7 +218,7 @@ final class OpenClaimAdvice {
             Optional<Structure> model = Optional.empty();
             if (obligation.kind() != Obligation.Kind.POSSIBLE) {
                 model = outcomes.get(obligation) instanceof Outcome.Refuted refuted
-                        ? Optional.of(IntegerShrinker.in(refuted.structure(), obligation))
+                        ? Optional.of(adviser.shrunk(obligation, refuted.structure()))
                         : verdict instanceof Verdict.Unknown unknown
                                         && !unknown.leaf().isEmpty()
                                 ? Optional.empty()

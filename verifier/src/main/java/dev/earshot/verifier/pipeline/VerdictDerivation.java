@@ -97,7 +97,9 @@ final class VerdictDerivation {
                                 Optional.empty(),
                                 false,
                                 ObligationDecision.InSmallGroups.NOT_APPLICABLE)));
-        this.scopes = new VerdictScopeBuilder(context.protocol, system, List.copyOf(this.decided.keySet()));
+        List<ProofObligation> forms = new ArrayList<>(this.decided.keySet());
+        decisions.composed().values().forEach(it -> forms.add(it.composed()));
+        this.scopes = new VerdictScopeBuilder(context.protocol, system, forms);
         this.executions = executions;
         this.unreached = unreached;
         this.isSearchedFully = isSearchedFully;
@@ -216,16 +218,18 @@ final class VerdictDerivation {
         };
     }
 
-    /** For each obligation of the claim, the sequent that was proved, or else the first. */
+    /** For each obligation of the claim, the sequent that was proved, or else the first; and its composed form. */
     private List<Sequent> sequents(String claim) {
-        return decided.keySet().stream()
-                .filter(obligation -> obligation.claim().equals(claim))
-                .flatMap(obligation ->
-                        decision(obligation)
-                                .shown()
-                                .or(() -> obligation.alternatives().stream().findFirst())
-                                .stream())
-                .toList();
+        List<Sequent> sequents = new ArrayList<>();
+        decided.forEach((obligation, decision) -> {
+            if (obligation.claim().equals(claim)) {
+                decision.shown()
+                        .or(() -> obligation.alternatives().stream().findFirst())
+                        .ifPresent(sequents::add);
+                decision.composed().ifPresent(it -> sequents.add(it.sequent()));
+            }
+        });
+        return sequents;
     }
 
     private List<ObligationReport> of(String claim) {

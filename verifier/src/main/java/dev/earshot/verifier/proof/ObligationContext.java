@@ -11,8 +11,6 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.counterexample.Execution;
-import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.independence.TranslationCache;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -142,10 +140,10 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
         return lemmas.isGoalOf(obligation, system);
     }
 
-    private Execution execute(ProofObligation obligation, Structure model) {
+    private Optional<Counterexamples<?>> executor(ProofObligation obligation) {
         return isInferred(obligation)
-                ? new Execution.Undefined("the solver has a counterexample to what was inferred")
-                : new Counterexamples<>(instances.loader(), system).execute(obligation, model);
+                ? Optional.empty()
+                : Optional.of(new Counterexamples<>(instances.loader(), system));
     }
 
     /** Parameters are read as symbols, so one reading serves the explorer for all their values. */
@@ -188,7 +186,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 options,
                 results,
                 scheduler,
-                this::execute,
+                this::executor,
                 culprits,
                 protocol.type().getName(),
                 told);

@@ -3,6 +3,7 @@ package dev.earshot.verifier.proof;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Certificate;
 import dev.earshot.verifier.smt.Outcome;
@@ -47,6 +48,13 @@ public record ObligationDecisions(Map<ProofObligation, ObligationDecision> byObl
                 .filter(any -> !decision.isProved())
                 .ifPresent(outcome -> outcomes.put(obligation, outcome)));
         return outcomes;
+    }
+
+    /** The composed forms of the obligations that their own rounds did not settle. */
+    public Map<ProofObligation, ComposedObligation> composed() {
+        Map<ProofObligation, ComposedObligation> forms = new LinkedHashMap<>();
+        byObligation.forEach((obligation, decision) -> decision.composed().ifPresent(it -> forms.put(obligation, it)));
+        return forms;
     }
 
     /** The certificate of each proof. None may be from the store, which keeps no certificates. */

@@ -5,14 +5,14 @@ import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.counterexample.Execution;
-import dev.earshot.verifier.counterexample.IntegerShrinker;
 import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.proof.ObligationDecision.InSmallGroups;
 import dev.earshot.verifier.session.BoundedObligationCheck;
 import dev.earshot.verifier.session.Memo;
@@ -22,6 +22,7 @@ import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Bounds;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
@@ -41,7 +42,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tasks that decide obligations. After the {@link BoundedObligationCheck} each has a proof for all n, an executed counterexample
  * to induction, or neither.
+ *
+ * <p>An obligation is first tried in its own round. If a group refutes that, the composed form takes its place. If its own
+ * round only resists the short attempts at a proof, the composed form gets short attempts before the long ones.
  */
 public final class ObligationProver {
     private final Session session;
@@ -58,8 +62,8 @@ public final class ObligationProver {
     private final TaskResultCache results;
     private final VerificationScheduler scheduler;
     private final Verdict.Proved proved;
-    private final BiFunction<ProofObligation, Structure, Execution> counterexamples;
-    private final Culprits culprits;
+    private final Prover prover;
+    private final CounterexampleVerdicts counterexamples;
     private final String className;
     private final BiConsumer<ProofObligation, ObligationReport> told;
     private final Remainder remainder;
@@ -77,8 +81,20 @@ public final class ObligationProver {
      */
     private record Unproved(Outcome.Unknown outcome, String text, boolean wasGranted) {}
 
+    /** An obligation as it is tried: in its own round, or with the earlier rounds of its phase. */
+    private record Form(ProofObligation single, Optional<ComposedObligation> composed) {
+        Form(ProofObligation single) {
+            this(single, Optional.empty());
+        }
+
+        ProofObligation asked() {
+            return composed.map(ComposedObligation::composed).orElse(single);
+        }
+    }
+
     /**
      * @param prover that of the session
+     * @param executors run the counterexamples; there is none for an obligation whose goal no code can evaluate
      * @param culprits which tell the part of a claim that is false
      * @param told is given each obligation as soon as it is decided
      */
@@ -89,7 +105,7 @@ public final class ObligationProver {
             Options options,
             TaskResultCache results,
             VerificationScheduler scheduler,
-            BiFunction<ProofObligation, Structure, Execution> counterexamples,
+            Function<ProofObligation, Optional<Counterexamples<?>>> executors,
             Culprits culprits,
             String className,
             BiConsumer<ProofObligation, ObligationReport> told) {
@@ -99,13 +115,17 @@ public final class ObligationProver {
         this.results = results;
         this.scheduler = scheduler;
         this.proved = ObligationDecision.proved(session.model());
-        this.counterexamples = counterexamples;
-        this.culprits = culprits;
+        this.prover = prover;
+        this.counterexamples = new CounterexampleVerdicts(prover, executors, culprits, className);
         this.className = className;
         this.told = told;
         this.remainder = new Remainder(session, scheduler.workers());
         this.boundedCheck = new BoundedObligationCheck(
-                prover, scheduler, obligations, session.groups().least());
+                prover,
+                scheduler,
+                obligations,
+                session.composed(),
+                session.groups().least());
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }
 
@@ -127,7 +147,7 @@ public final class ObligationProver {
      */
     public Optional<ObligationDecisions> attempt(Runnable whenQueued, Consumer<ObligationDecisions> ifProved) {
         Set<ProofObligation> fresh = obligations.stream()
-                .filter(each -> stored(each, Patience.WHOLE).isEmpty())
+                .filter(each -> storedForm(each, Patience.WHOLE).isEmpty())
                 .collect(Collectors.toSet());
         if (!boundedCheck.passes(fresh::contains)) {
             return Optional.empty();
@@ -145,7 +165,7 @@ public final class ObligationProver {
                             .report()
                             .time()
                             .toNanos();
-            decided.put(obligation, prove(obligation, patience, new LongAttemptBudget(List.of()), true, start));
+            decided.put(obligation, prove(obligation, patience, new LongAttemptBudget(List.of()), start));
         });
         return Optional.of(new ObligationDecisions(decided));
     }
@@ -242,17 +262,11 @@ public final class ObligationProver {
         if (needless.isPresent()) {
             return passOver(obligation, needless.get(), true, start);
         }
-        // what is proved without a failing invariant depends on more than this obligation
-        boolean isPure = !remainder.hasProved(obligation.alternatives().get(0));
-        Optional<TaskResultCache.Proof> proof =
-                isPure ? stored(obligation, options.quick() ? Patience.WHOLE : patience) : Optional.empty();
-        if (proof.isPresent() && (!proof.get().isLong() || budget.grants(obligation))) {
-            return new ObligationDecision(
-                    report(obligation, proved, proof.get().effort(), start, true),
-                    Optional.of(obligation.alternatives().get(proof.get().alternative())),
-                    Optional.empty(),
-                    false,
-                    proof.get().hasGap() ? InSmallGroups.HOLDS_WHERE_SEARCHED : InSmallGroups.HOLDS);
+        Patience asStored = options.quick() ? Patience.WHOLE : patience;
+        Optional<ObligationDecision> known =
+                storedForm(obligation, asStored).flatMap(form -> fromStore(form, asStored, budget, start));
+        if (known.isPresent()) {
+            return known.get();
         }
         Optional<Outcome.Proved> unchecked = boundedCheck.unchecked(obligation);
         if (unchecked.isPresent()) {
@@ -267,7 +281,40 @@ public final class ObligationProver {
         }
         return options.quick()
                 ? passOver(obligation, "a quick check only searches for counterexamples", false, start)
-                : prove(obligation, patience, budget, isPure, start);
+                : prove(obligation, patience, budget, start);
+    }
+
+    /** What is proved without a failing invariant depends on more than this obligation. */
+    private boolean isPure(Form form) {
+        return !remainder.hasProved(form.asked().alternatives().get(0));
+    }
+
+    /** The form of the obligation whose proof is in the store. */
+    private Optional<Form> storedForm(ProofObligation obligation, Patience patience) {
+        if (stored(obligation, patience).isPresent()) {
+            return Optional.of(new Form(obligation));
+        }
+        return entries.of(Map.entry(obligation, patience)).isStored()
+                ? composed(obligation)
+                        .filter(form -> stored(form.asked(), patience).isPresent())
+                : Optional.empty();
+    }
+
+    private Optional<Form> composed(ProofObligation obligation) {
+        return session.composed().of(obligation).map(it -> new Form(obligation, Optional.of(it)));
+    }
+
+    private Optional<ObligationDecision> fromStore(Form form, Patience patience, LongAttemptBudget budget, long start) {
+        ProofObligation obligation = form.single();
+        return stored(form.asked(), patience)
+                .filter(proof -> isPure(form) && (!proof.isLong() || budget.grants(obligation)))
+                .map(proof -> new ObligationDecision(
+                        report(obligation, proved, proof.effort(), start, true),
+                        Optional.of(obligation.alternatives().get(proof.alternative())),
+                        Optional.empty(),
+                        false,
+                        proof.hasGap() ? InSmallGroups.HOLDS_WHERE_SEARCHED : InSmallGroups.HOLDS,
+                        form.composed()));
     }
 
     private Optional<TaskResultCache.Proof> stored(ProofObligation obligation, Patience patience) {
@@ -293,76 +340,164 @@ public final class ObligationProver {
 
     /** Tries no proof, and shows a small counterexample if there is one. */
     private ObligationDecision passOver(ProofObligation obligation, String why, boolean isNeedless, long start) {
-        Optional<SmallGroups> small = boundedCheck.small(obligation);
-        Optional<Outcome.Refuted> refuted = small.flatMap(SmallGroups::refuted);
-        Verdict verdict = refuted.map(found -> executed(obligation, found.structure()))
+        Form form = new Form(obligation, boundedCheck.composed(obligation));
+        Optional<SmallGroups> small = boundedCheck.small(form.asked());
+        Optional<Shown> refuted = small.flatMap(SmallGroups::refuted)
+                .map(found -> counterexamples.of(obligation, form.composed(), found));
+        Verdict verdict = refuted.map(Shown::verdict)
                 .orElseGet(() -> new Verdict.Unknown(
                         why, small.flatMap(SmallGroups::held).map(ObligationProver::held), ""));
         return new ObligationDecision(
                 report(obligation, verdict, small.map(SmallGroups::effort).orElse(0L), start, false),
                 Optional.empty(),
-                refuted.map(found -> found),
+                refuted.map(Shown::model),
                 isNeedless && refuted.isEmpty(),
-                inSmallGroups(small));
+                inSmallGroups(small),
+                form.composed());
     }
 
+    /** Tries the obligation's own round, and then, where that has not settled it, its composed form. */
     private ObligationDecision prove(
-            ProofObligation obligation, Patience patience, LongAttemptBudget budget, boolean isPure, long start) {
-        Optional<SmallGroups> small = boundedCheck.small(obligation);
-        Optional<TaskResultCache.Entry<Unproved>> attempts = small.filter(
-                        it -> isPure && it.refuted().isEmpty())
-                .map(any -> results.of(
-                        Unproved.class,
-                        () -> List.of(
-                                obligation.alternatives(),
-                                boundedCheck.searchedWith(obligation),
-                                options.proving(),
-                                patience)));
-        Optional<Unproved> before = attempts.flatMap(TaskResultCache.Entry::find)
-                .filter(it -> it.text().equals(text(obligation)) && it.wasGranted() == budget.grants(obligation));
+            ProofObligation obligation, Patience patience, LongAttemptBudget budget, long start) {
+        if (boundedCheck.composed(obligation).isPresent()) {
+            return proveComposed(obligation, patience, budget, start);
+        }
+        Form own = new Form(obligation);
+        Memo<Form, Outcome> briefly = new Memo<>(form -> briefly(form.asked()));
+        BooleanSupplier isComposedEasily = () -> composed(obligation)
+                .filter(form -> briefly.of(form) instanceof Outcome.Proved)
+                .isPresent();
         int requests = budget.requests();
+        Attempt attempt = attempt(own, patience, budget, () -> !isComposedEasily.getAsBoolean());
+        // the attempt has searched larger groups
+        if (boundedCheck.composed(obligation).isPresent()) {
+            return proveComposed(obligation, patience, budget, start);
+        }
+        if (attempt.outcome() instanceof Outcome.Unknown && !attempt.isRecalled() && isComposedEasily.getAsBoolean()) {
+            Form form = composed(obligation).orElseThrow();
+            Outcome outcome = briefly.of(form);
+            Attempt composed = new Attempt(outcome, 0, outcome.effort(), false);
+            return decision(form, composed, patience, budget, requests, start);
+        }
+        return decision(own, attempt, patience, budget, requests, start);
+    }
+
+    private ObligationDecision proveComposed(
+            ProofObligation obligation, Patience patience, LongAttemptBudget budget, long start) {
+        Form form = composed(obligation).orElseThrow();
+        int requests = budget.requests();
+        return decision(form, attempt(form, patience, budget, () -> true), patience, budget, requests, start);
+    }
+
+    /** The short attempts at a proof. A counterexample in a small group overrules their proof. */
+    private Outcome briefly(ProofObligation asked) {
+        Outcome outcome = ProofSearch.Goal.briefly(prover, asked.alternatives().get(0));
+        return outcome instanceof Outcome.Proved
+                ? boundedCheck
+                        .small(asked)
+                        .flatMap(SmallGroups::refuted)
+                        .map(Outcome.class::cast)
+                        .orElse(outcome)
+                : outcome;
+    }
+
+    /**
+     * What the prover says of one form.
+     *
+     * @param outcome null if the last alternative was proved only of groups that may not exist
+     * @param alternative the one that was proved; -1 if none was
+     * @param isRecalled whether it is a failure from the store
+     */
+    private record Attempt(@Nullable Outcome outcome, int alternative, long effort, boolean isRecalled) {}
+
+    /** @param needsLong is asked before the long attempts */
+    private Attempt attempt(Form form, Patience patience, LongAttemptBudget budget, BooleanSupplier needsLong) {
+        ProofObligation asked = form.asked();
+        Optional<SmallGroups> small = boundedCheck.small(asked);
+        Optional<Unproved> before = failures(form, patience)
+                .flatMap(TaskResultCache.Entry::find)
+                .filter(it -> it.text().equals(text(asked)) && it.wasGranted() == budget.grants(asked));
+        if (before.isPresent()) {
+            return new Attempt(
+                    before.get().outcome(), -1, before.get().outcome().effort(), true);
+        }
         Outcome outcome = null;
-        Sequent shown = null;
         long effort = 0;
-        for (Sequent sequent : obligation.alternatives()) {
-            if (before.isPresent()) {
-                outcome = before.get().outcome();
-            } else if (small.isEmpty()) {
+        for (Sequent sequent : asked.alternatives()) {
+            if (small.isEmpty()) {
                 outcome = session.prove(sequent);
             } else {
-                outcome = isPure
-                        ? boundedCheck.prove(obligation, patience, () -> budget.grants(obligation))
+                outcome = isPure(form)
+                        ? boundedCheck.prove(asked, patience, () -> needsLong.getAsBoolean() && budget.grants(asked))
                         : session.prove(small.get(), patience);
             }
             effort += outcome.effort();
-            if (outcome instanceof Outcome.Proved && isOfNoGroup(obligation, sequent)) {
+            if (outcome instanceof Outcome.Proved && isOfNoGroup(asked, sequent)) {
                 outcome = null;
             } else if (outcome instanceof Outcome.Proved) {
-                shown = sequent;
-                break;
+                return new Attempt(outcome, asked.alternatives().indexOf(sequent), effort, false);
             }
         }
-        Verdict verdict = verdictIfPossible(obligation, outcome);
-        InSmallGroups bounded = inSmallGroups(small);
+        return new Attempt(outcome, -1, effort, false);
+    }
+
+    /** The entry that says that all attempts at this form, and the short ones at the composed form, have failed. */
+    private Optional<TaskResultCache.Entry<Unproved>> failures(Form form, Patience patience) {
+        ProofObligation asked = form.asked();
+        return boundedCheck
+                .small(asked)
+                .filter(it -> isPure(form) && it.refuted().isEmpty())
+                .map(any -> results.of(
+                        Unproved.class,
+                        () -> List.of(
+                                asked.alternatives(),
+                                session.composed().sequent(form.single()),
+                                boundedCheck.searchedWith(asked),
+                                options.proving(),
+                                patience)));
+    }
+
+    /**
+     * Judges an attempt, and stores it.
+     *
+     * @param requests how often the budget had been asked before the attempt
+     */
+    private ObligationDecision decision(
+            Form form, Attempt attempt, Patience patience, LongAttemptBudget budget, int requests, long start) {
+        ProofObligation asked = form.asked();
+        Outcome outcome = attempt.outcome();
+        Verdict verdict;
+        if (outcome instanceof Outcome.Refuted refuted && asked.kind() != Obligation.Kind.POSSIBLE) {
+            Shown shown = counterexamples.of(form.single(), form.composed(), refuted);
+            verdict = shown.verdict();
+            outcome = shown.model();
+        } else {
+            verdict = verdictIfPossible(asked, outcome);
+        }
+        InSmallGroups bounded = inSmallGroups(boundedCheck.small(asked));
         boolean hasGap = bounded == InSmallGroups.HOLDS_WHERE_SEARCHED;
         if (session.isCancelled()) {
             verdict = verdict.isGood()
                     ? unknown("cancelled, perhaps before the premises were known to be possible")
                     : verdict;
-        } else if (verdict.isGood() && isPure) {
-            entries.of(Map.entry(obligation, patience))
+        } else if (verdict.isGood() && isPure(form)) {
+            entries.of(Map.entry(asked, patience))
                     .keep(new TaskResultCache.Proof(
-                            effort, obligation.alternatives().indexOf(shown), budget.requests() > requests, hasGap));
-        } else if (outcome instanceof Outcome.Unknown open && before.isEmpty()) {
-            attempts.filter(TaskResultCache.Entry::isStored)
-                    .ifPresent(it -> it.keep(new Unproved(open, text(obligation), budget.grants(obligation))));
+                            attempt.effort(), attempt.alternative(), budget.requests() > requests, hasGap));
+        } else if (outcome instanceof Outcome.Unknown open && !attempt.isRecalled()) {
+            failures(form, patience)
+                    .filter(TaskResultCache.Entry::isStored)
+                    .ifPresent(it -> it.keep(new Unproved(open, text(asked), budget.grants(asked))));
         }
         return new ObligationDecision(
-                report(obligation, verdict, effort, start, before.isPresent()),
-                Optional.ofNullable(shown),
+                report(form.single(), verdict, attempt.effort(), start, attempt.isRecalled()),
+                Optional.of(attempt.alternative())
+                        .filter(index -> index >= 0)
+                        .map(form.single().alternatives()::get),
                 Optional.ofNullable(outcome),
                 false,
-                bounded);
+                bounded,
+                form.composed());
     }
 
     private InSmallGroups inSmallGroups(Optional<SmallGroups> search) {
@@ -425,9 +560,6 @@ public final class ObligationProver {
                 case NOT_KNOWN -> unknown("no heard-of sets were found that satisfy it, " + searched());
             };
         }
-        if (outcome instanceof Outcome.Refuted refuted) {
-            return executed(obligation, refuted.structure());
-        }
         Outcome.Unknown unknown = (Outcome.Unknown) Objects.requireNonNull(outcome);
         return new Verdict.Unknown(unknown.reason(), unknown.held().map(ObligationProver::held), unknown.leaf());
     }
@@ -468,24 +600,5 @@ public final class ObligationProver {
                 .map(part -> new Verdict.FalsePart(
                         part.text(), ApiTypeFactory.place(className, part.where()), part.bindings()))
                 .toList();
-    }
-
-    private Verdict executed(ProofObligation obligation, Structure structure) {
-        Execution execution = counterexamples.apply(obligation, structure);
-        if (execution instanceof Execution.Reproduced
-                && counterexamples.apply(obligation, IntegerShrinker.in(structure, obligation))
-                        instanceof Execution.Reproduced smaller) {
-            execution = smaller;
-        }
-        if (execution instanceof Execution.Reproduced reproduced) {
-            List<Verdict.FalsePart> parts = parts(culprits, className, reproduced.trace());
-            return reproduced.trace().schedule().start().isPresent()
-                    ? new Verdict.NotInductive(reproduced.trace(), parts, "")
-                    : new Verdict.Refuted(reproduced.trace(), parts);
-        }
-        String why = execution instanceof Execution.Undefined undefined
-                ? undefined.why()
-                : ((Execution.OnlyWithFreeChoice) execution).why();
-        return unknown(why);
     }
 }

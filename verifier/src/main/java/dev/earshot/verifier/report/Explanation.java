@@ -259,7 +259,8 @@ final class Explanation {
     private static void run(StringBuilder text, Finding finding, VerdictKind outcome, Trace trace) {
         text.append("   ").append(size(trace)).append(", executed\n");
         if (outcome == VerdictKind.NOT_INDUCTIVE) {
-            indent(text, "the first state satisfies the invariants; it may be unreachable");
+            String first = trace.schedule().rounds().size() > 1 ? "starts a phase and satisfies" : "satisfies";
+            indent(text, "the first state " + first + " the invariants; it may be unreachable");
         }
         Optional<Violation> violation = trace.violation();
         indent(

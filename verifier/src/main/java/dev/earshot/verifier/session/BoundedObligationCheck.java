@@ -3,6 +3,8 @@ package dev.earshot.verifier.session;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
  * searches small groups for a counterexample to all with the same premises.
  * Each runs once, and neither depends on the other. Obligations with several alternatives have none.
  *
+ * <p>An obligation that is false of its own round is {@linkplain #composed composed} with the earlier rounds of its
+ * phase. It counts as refuted only if that form is false too.
+ *
  * @hidden
  */
 @Internal
@@ -35,6 +41,8 @@ public final class BoundedObligationCheck {
     private final VerificationScheduler scheduler;
     private final Map<List<Labelled>, List<ProofObligation>> alike = new LinkedHashMap<>();
     private final Memo<List<Labelled>, List<SmallGroups>> searched;
+    private final ComposedObligations composed;
+    private final Memo<Sequent, SmallGroups> searchedAlone;
     private final Map<ProofObligation, Glance> glances = new ConcurrentHashMap<>();
 
     private record Glance(ProofSearch.Goal goal, long nanos) {}
@@ -45,7 +53,12 @@ public final class BoundedObligationCheck {
      * @param least the smallest group that the constraints allow
      */
     public BoundedObligationCheck(
-            Prover prover, VerificationScheduler scheduler, List<ProofObligation> obligations, int least) {
+            Prover prover,
+            VerificationScheduler scheduler,
+            List<ProofObligation> obligations,
+            ComposedObligations composed,
+            int least) {
+        this.composed = composed;
         this.prover = prover;
         this.scheduler = scheduler;
         for (ProofObligation obligation : obligations) {
@@ -55,6 +68,8 @@ public final class BoundedObligationCheck {
             }
         }
         this.searched = new Memo<>(premises -> prover.searched(sequents(premises), least));
+        this.searchedAlone =
+                new Memo<>(sequent -> prover.searched(List.of(sequent), least).get(0));
     }
 
     private static Sequent sequent(ProofObligation obligation) {
@@ -76,13 +91,32 @@ public final class BoundedObligationCheck {
                 .toList();
     }
 
-    /** The search of its small groups, which is done now unless it was. */
+    /** The search of the small groups of a single or a composed obligation, which is done now unless it was. */
     public Optional<SmallGroups> small(ProofObligation obligation) {
         if (obligation.alternatives().size() != 1) {
             return Optional.empty();
         }
         List<Labelled> premises = sequent(obligation).hypotheses();
-        return Optional.of(searched.of(premises).get(having(premises).indexOf(obligation)));
+        int index = having(premises).indexOf(obligation);
+        // no two composed obligations have the same cone, as a rule
+        return Optional.of(
+                index < 0
+                        ? searchedAlone.of(sequent(obligation))
+                        : searched.of(premises).get(index));
+    }
+
+    private Optional<Outcome.Refuted> counterexample(ProofObligation obligation) {
+        return small(obligation).flatMap(SmallGroups::refuted);
+    }
+
+    /** The composed form of an obligation, if a group refutes its own round. The small ones are searched now. */
+    public Optional<ComposedObligation> composed(ProofObligation single) {
+        return counterexample(single).flatMap(any -> composed.of(single));
+    }
+
+    /** A counterexample to the last form of the obligation that there is to try. */
+    private Optional<Outcome.Refuted> finalCounterexample(ProofObligation single) {
+        return counterexample(composed(single).map(ComposedObligation::composed).orElse(single));
     }
 
     /**
@@ -97,12 +131,19 @@ public final class BoundedObligationCheck {
                 tasks.put(group, scheduler.first("small groups: " + last.name(), () -> small(last)));
             }
         }
-        Map<ProofObligation, Integer> refuted = new LinkedHashMap<>();
+        Map<ProofObligation, Future<Optional<Outcome.Refuted>>> last = new LinkedHashMap<>();
         tasks.forEach((group, task) -> {
             Workers.result(task);
-            group.forEach(
-                    each -> small(each).flatMap(SmallGroups::refuted).ifPresent(found -> refuted.put(each, found.n())));
+            for (ProofObligation each : group) {
+                if (composed(each).isEmpty()) {
+                    last.put(each, CompletableFuture.completedFuture(counterexample(each)));
+                } else if (wanted.test(each)) {
+                    last.put(each, scheduler.first("small groups: " + each.name(), () -> finalCounterexample(each)));
+                }
+            }
         });
+        Map<ProofObligation, Integer> refuted = new LinkedHashMap<>();
+        last.forEach((each, task) -> Workers.result(task).ifPresent(found -> refuted.put(each, found.n())));
         return refuted;
     }
 
@@ -117,12 +158,7 @@ public final class BoundedObligationCheck {
         for (List<ProofObligation> group : alike.values()) {
             for (ProofObligation obligation : group.stream().filter(wanted).toList()) {
                 tasks.add(scheduler.first(obligation.name(), () -> {
-                    if (!isRefuted.get()
-                            && !glance(obligation)
-                            && group.stream()
-                                    .anyMatch(each -> small(each)
-                                            .flatMap(SmallGroups::refuted)
-                                            .isPresent())) {
+                    if (!isRefuted.get() && !glance(obligation) && isRefuted(obligation, group)) {
                         isRefuted.set(true);
                     }
                     return obligation;
@@ -133,7 +169,19 @@ public final class BoundedObligationCheck {
         return !isRefuted.get();
     }
 
+    /** Whether it has a counterexample, or one of its group has that cannot be composed. */
+    private boolean isRefuted(ProofObligation obligation, List<ProofObligation> group) {
+        return group.stream()
+                        .anyMatch(each -> counterexample(each).isPresent()
+                                && composed.of(each).isEmpty())
+                || finalCounterexample(obligation).isPresent();
+    }
+
     private boolean glance(ProofObligation obligation) {
+        if (searched.has(sequent(obligation).hypotheses())
+                && counterexample(obligation).isPresent()) {
+            return false;
+        }
         long start = System.nanoTime();
         ProofSearch.Goal goal = new ProofSearch.Goal(prover, sequent(obligation));
         boolean isProved = goal.glance().isPresent();

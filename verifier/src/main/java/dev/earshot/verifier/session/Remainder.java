@@ -2,12 +2,16 @@ package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +48,14 @@ public final class Remainder {
                 .collect(Collectors.toSet());
         Set<String> gone = failing;
         while (left.removeAll(gone)) {
-            List<ProofObligation> obligations = Obligations.of(session.model().withInvariants(left));
+            RoundSystem fewer = session.model().withInvariants(left);
+            List<ProofObligation> obligations = new ArrayList<>(Obligations.of(fewer));
             if (obligations.stream()
                     .anyMatch(each -> each.isFoundation() && each.alternatives().size() != 1)) {
                 return Set.of();
             }
             Map<ProofObligation, SmallGroups> small = session.screened(workers, obligations);
+            composeRefuted(new ComposedObligations(fewer), obligations, small);
             gone = claims(obligations, each -> small.get(each).refuted().isPresent());
             if (gone.isEmpty()) {
                 Map<ProofObligation, Outcome.Proved> proved = proved(obligations, small);
@@ -62,6 +68,18 @@ public final class Remainder {
             }
         }
         return Set.of();
+    }
+
+    /** Replaces each obligation that is false of its own round by its composed form, and searches that. */
+    private void composeRefuted(
+            ComposedObligations composed, List<ProofObligation> obligations, Map<ProofObligation, SmallGroups> small) {
+        obligations.replaceAll(
+                each -> small.containsKey(each) && small.get(each).refuted().isPresent()
+                        ? composed.of(each).map(ComposedObligation::composed).orElse(each)
+                        : each);
+        small.putAll(session.screened(
+                workers,
+                obligations.stream().filter(each -> !small.containsKey(each)).toList()));
     }
 
     /** Whether the session has a proof of the sequent from an earlier call of {@link #claims}. */

@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -43,6 +44,7 @@ public final class Session {
     private final RoundSystem system;
     private final Prover prover;
     private final SmallestGroups groups;
+    private final ComposedObligations composed;
     /** By what is claimed. */
     private final Map<Term, List<Known>> known = new HashMap<>();
 
@@ -79,6 +81,7 @@ public final class Session {
         this.system = system;
         this.prover = prover;
         this.groups = groups;
+        this.composed = new ComposedObligations(system);
     }
 
     /** The algorithm. */
@@ -106,12 +109,25 @@ public final class Session {
         return Obligations.of(system);
     }
 
+    /**
+     * The obligations with the earlier rounds of their phases.
+     *
+     * @hidden
+     */
+    @Internal
+    public ComposedObligations composed() {
+        return composed;
+    }
+
     /** The smallest groups that the constraints allow. */
     public SmallestGroups groups() {
         return groups;
     }
 
-    /** The obligations, with the invariants as they are stated. */
+    /**
+     * The obligations, with the invariants as they are stated. Each is about one round. Where one is not valid, a
+     * verification still proves it if it follows with the earlier rounds of its phase.
+     */
     public List<Obligation> obligations() {
         return Obligations.of(system).stream().map(ProofObligation::view).toList();
     }

@@ -36,6 +36,7 @@ import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -134,7 +135,8 @@ class ProvisionalProofTest {
                     options,
                     new TaskResultCache(store, () -> false),
                     scheduler,
-                    new Counterexamples<>(Instances.of(protocol).loader(), system)::execute,
+                    any -> Optional.of(
+                            new Counterexamples<>(Instances.of(protocol).loader(), system)),
                     new Culprits(system),
                     "Planted",
                     (obligation, report) -> {});
