@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is advised is true of the claims, and whoever follows it gets a proof. */
 class AdviceTest {
-    /** Counts in one round, and shows in the next how many were counted. */
+    /** Counts at the end of a phase, and shows in the next how many were counted. */
     static final class Counting extends RoundProcess<Integer, Integer> {
         int counted;
         int shown;
@@ -26,7 +26,7 @@ class AdviceTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Count(), new Show());
+            return List.of(new Show(), new Count());
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.OperationOrigin;
@@ -50,10 +51,10 @@ import java.util.function.UnaryOperator;
  */
 final class EarlyClosingCheck {
     /** No larger group is searched once the smaller ones have taken this effort. */
-    private static final long SEARCHES = 1_500_000;
+    static final long SEARCHES = 1_500_000;
 
     /** Bounds what a mailbox counts by what its senders hold. Rounds that compare counts need that, and no invariant. */
-    private static final ProofStrategy BY_SENDERS = new ProofStrategy(
+    static final ProofStrategy BY_SENDERS = new ProofStrategy(
             ProofStrategy.Stage.FIRST,
             Tier.SENDERS,
             ProofStrategy.preset(Tier.SENDERS)
@@ -147,6 +148,31 @@ final class EarlyClosingCheck {
                         : Literal.TRUE);
     }
 
+    /** The names of the conditions of the good round. */
+    List<String> needs() {
+        return needs;
+    }
+
+    /** How the round closes, and what follows from that for its counts. */
+    List<Labelled> closedWithLemmas() {
+        List<Labelled> ofRound = premises.environment(round);
+        ofRound.add(premises.relationOf(round));
+        List<Labelled> all = new ArrayList<>(MailboxCountLemmas.added(sequent(ofRound, then.name(), Literal.TRUE))
+                .hypotheses());
+        all.removeAll(ofRound);
+        return all;
+    }
+
+    /** Whether the round in a model is seen to miss its {@code when}. */
+    boolean misses(Structure model) {
+        try {
+            return !Evaluator.holds(when, model);
+        } catch (IllegalArgumentException e) {
+            // the model has no value for a part of the condition
+            return false;
+        }
+    }
+
     /** Whether the round is proved, for all n, to satisfy its {@code when}. */
     boolean isGood(Prover prover) {
         return prover.glance(unaltered(sequent(premises.constants(), "the round is good", when)))
@@ -186,7 +212,8 @@ final class EarlyClosingCheck {
             if (result instanceof SearchResult.Found found
                     && execute.apply(step, found.structure()) instanceof Execution.Reproduced run) {
                 String goal = run.trace().violation().isPresent() ? '"' + then.name() + '"' : "its inferred goal";
-                return Optional.of(EarlyClosingExample.of(run.trace().schedule(), found.structure(), needs, goal));
+                return Optional.of(EarlyClosingExample.of(
+                        run.trace().schedule(), found.structure(), needs, goal + " is false after it"));
             }
         }
         return Optional.empty();

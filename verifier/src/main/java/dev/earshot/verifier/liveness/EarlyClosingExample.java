@@ -17,8 +17,12 @@ import java.util.stream.IntStream;
  * @param text the parameters, who is live, and whom the processes that close early have heard
  */
 record EarlyClosingExample(int n, String text) {
-    /** The case that the structure describes and the schedule has executed. */
-    static EarlyClosingExample of(Schedule schedule, Structure structure, List<String> needs, String goal) {
+    /**
+     * The case that the structure describes and the schedule has executed.
+     *
+     * @param missed what is false in the end, as a clause
+     */
+    static EarlyClosingExample of(Schedule schedule, Structure structure, List<String> needs, String missed) {
         int n = structure.n();
         StringBuilder text = new StringBuilder("with n=" + n);
         schedule.parameters().forEach((name, value) -> text.append(" " + name + "=" + value));
@@ -41,7 +45,7 @@ record EarlyClosingExample(int n, String text) {
         return new EarlyClosingExample(
                 n,
                 text + String.join(", ", early) + "; the round then misses \"" + String.join("\" or \"", needs)
-                        + "\", and " + goal + " is false after it");
+                        + "\", and " + missed);
     }
 
     private static boolean holds(Structure structure, Function function, int... processes) {

@@ -1,11 +1,13 @@
 package dev.earshot.verifier.liveness;
 
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.liveness.LiveSetRequirements.Condition;
 import dev.earshot.verifier.liveness.LiveSetRequirements.Source;
+import dev.earshot.verifier.obligation.ComposedPhase;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -57,11 +59,32 @@ final class LiveGoal {
     }
 
     /**
-     * Whether the last good round is proved to bring one of these conditions about.
+     * Whether the good rounds are proved to bring one of these conditions about.
      *
      * @param known what holds of the live processes in the first phase of the chain
      */
     boolean isReached(Condition condition, Term known) {
+        return isReachedByLast(condition, known) || (last > 0 && isReachedByAll(condition, known));
+    }
+
+    private boolean isReachedByAll(Condition condition, Term known) {
+        ComposedPhase phase = ComposedPhase.of(system);
+        List<Labelled> given = new ArrayList<>(phase.goodRounds(chain, last + 1));
+        given.add(new Labelled("the goal", phase.at(last, system.after(round, formula()))));
+        given.add(new Labelled("the live processes", known));
+        Term needed = system.after(round, later(condition.formula(), -phaseOf(last + 1)));
+        Sequent whole = phase.sequent(
+                "the live reach " + goal.name(),
+                last + 1,
+                given,
+                new Labelled(goal.name(), LiveProcessTerms.at(phase, last, needed)));
+        List<Labelled> amongLive = whole.hypotheses().stream()
+                .map(it -> new Labelled(it.label(), LiveProcessTerms.heardByAll(it.formula())))
+                .toList();
+        return prover.glance(new Sequent(whole.name(), amongLive, whole.goal())) instanceof Outcome.Proved;
+    }
+
+    private boolean isReachedByLast(Condition condition, Term known) {
         GoodRoundChain.Link link = chain.links().get(last);
         List<GuidedClaim> before = new ArrayList<>(link.conditions());
         before.addAll(

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.obligation.ComposedPhase;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -35,13 +36,17 @@ final class LiveProcessTerms {
         return Terms.apply(SIZE);
     }
 
-    /** The term in a round in which every process hears exactly the live ones, unaltered. */
+    /** The term in rounds in which every process hears exactly the live ones, unaltered. */
     static Term heardByAll(Term term) {
         return Rewriting.replace(
                 term,
-                (function, arguments) -> function.equals(Vocabulary.HEARD) || function.equals(Vocabulary.SAFELY_HEARD)
-                        ? has(arguments.get(1))
-                        : Terms.apply(function, arguments));
+                (function, arguments) ->
+                        function.role() == Role.HEARD ? has(arguments.get(1)) : Terms.apply(function, arguments));
+    }
+
+    /** The term moved to a step of the phase. The same processes are live in all steps. */
+    static Term at(ComposedPhase phase, int step, Term term) {
+        return Rewriting.rename(phase.at(step, term), Map.of(phase.at(step, LIVE), LIVE, phase.at(step, SIZE), SIZE));
     }
 
     /** The conjunction of what the claims say at this round. */

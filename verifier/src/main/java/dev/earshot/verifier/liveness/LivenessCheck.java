@@ -5,10 +5,8 @@ import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.bytecode.ClosingRule;
-import dev.earshot.verifier.counterexample.Execution;
-import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -17,9 +15,14 @@ import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the crashes that the good rounds of a proved claim tolerate, and the rounds that can close too early. */
 public final class LivenessCheck {
@@ -70,48 +73,70 @@ public final class LivenessCheck {
     /**
      * Asks the solver about one chain.
      *
-     * @param execute runs the real code on a counterexample
+     * @param lastComposed the last good round whose proof has used earlier ones, counted from 0; -1 if none has
+     * @param real runs the code on a counterexample
      */
-    public Findings examine(
-            GoodRoundChain chain, Prover prover, BiFunction<ProofObligation, Structure, Execution> execute) {
+    public Findings examine(GoodRoundChain chain, int lastComposed, Prover prover, Counterexamples<?> real) {
         Premises premises = new Premises(system);
         LiveSetRequirements demands = LiveSetRequirements.of(system, chain, runtime, premises, prover);
-        List<SuspectRound> doubts = new ArrayList<>();
-        for (int index = 0; index < rules.size(); index++) {
-            doubt(chain, index, premises, demands, prover, execute).ifPresent(doubts::add);
+        SortedMap<Integer, SuspectRound> doubts = new TreeMap<>();
+        SortedMap<Integer, EarlyClosingCheck> composed = new TreeMap<>();
+        Map<Integer, Integer> ruleOf = new HashMap<>();
+        for (int link = 0; link < chain.links().size(); link++) {
+            for (int index = 0; index < rules.size(); index++) {
+                if (system.places().inPhases(link) != rules.get(index).round()
+                        || chain.links().get(link).conditions().isEmpty()
+                        || hasCase(doubts.get(index))) {
+                    continue;
+                }
+                EarlyClosingCheck closing =
+                        new EarlyClosingCheck(system, premises, chain, link, rules.get(index), demands.quorums());
+                if (closing.isGood(prover)) {
+                    continue;
+                }
+                if (link <= lastComposed) {
+                    composed.put(link, closing);
+                    ruleOf.put(link, index);
+                } else {
+                    doubt(closing, index, prover, real).ifPresent(it -> doubts.put(it.rule(), it));
+                }
+            }
         }
-        return new Findings(CrashTolerance.of(system, chain, demands), doubts);
+        if (!composed.isEmpty()) {
+            ComposedClosingCheck together = new ComposedClosingCheck(system, chain, lastComposed, composed);
+            doubts(together, ruleOf, prover, real)
+                    .forEach(it -> doubts.merge(it.rule(), it, (known, other) -> hasCase(known) ? known : other));
+        }
+        return new Findings(CrashTolerance.of(system, chain, demands), List.copyOf(doubts.values()));
     }
 
-    private Optional<SuspectRound> doubt(
-            GoodRoundChain chain,
-            int index,
-            Premises premises,
-            LiveSetRequirements demands,
-            Prover prover,
-            BiFunction<ProofObligation, Structure, Execution> execute) {
-        ClosingRule rule = rules.get(index);
-        Optional<SuspectRound> doubt = Optional.empty();
-        for (int link = 0; link < chain.links().size(); link++) {
-            if (system.places().inPhases(link) != rule.round()
-                    || chain.links().get(link).conditions().isEmpty()) {
-                continue;
-            }
-            EarlyClosingCheck closing = new EarlyClosingCheck(system, premises, chain, link, rule, demands.quorums());
-            if (closing.isGood(prover)) {
-                continue;
-            }
-            Optional<EarlyClosingExample> early = closing.smallCase(prover, 2, SMALL, execute);
-            if (early.isEmpty() && closing.reachesGoal(prover)) {
-                continue;
-            }
-            early = early.or(() -> closing.smallCase(prover, SMALL + 1, LARGEST, execute));
-            doubt = Optional.of(new SuspectRound(index, early));
-            if (early.isPresent()) {
-                break;
-            }
+    private static boolean hasCase(@Nullable SuspectRound doubt) {
+        return doubt != null && doubt.early().isPresent();
+    }
+
+    private static Optional<SuspectRound> doubt(
+            EarlyClosingCheck closing, int rule, Prover prover, Counterexamples<?> real) {
+        Optional<EarlyClosingExample> early = closing.smallCase(prover, 2, SMALL, real::execute);
+        if (early.isEmpty() && closing.reachesGoal(prover)) {
+            return Optional.empty();
         }
-        return doubt;
+        return Optional.of(
+                new SuspectRound(rule, early.or(() -> closing.smallCase(prover, SMALL + 1, LARGEST, real::execute))));
+    }
+
+    /** @param ruleOf by good round that may close early, the index of its rule */
+    private static List<SuspectRound> doubts(
+            ComposedClosingCheck together, Map<Integer, Integer> ruleOf, Prover prover, Counterexamples<?> real) {
+        Optional<ComposedClosingCheck.Found> early = together.smallCase(prover, 2, SMALL, real);
+        if (early.isEmpty() && together.reachesGoal(prover)) {
+            return List.of();
+        }
+        return early.or(() -> together.smallCase(prover, SMALL + 1, LARGEST, real))
+                .map(found -> List.of(new SuspectRound(
+                        Objects.requireNonNull(ruleOf.get(found.link())), Optional.of(found.example()))))
+                .orElseGet(() -> ruleOf.values().stream()
+                        .map(rule -> new SuspectRound(rule, Optional.empty()))
+                        .toList());
     }
 
     /** The findings as reports show them, with the positions in the code of this class. */

@@ -160,7 +160,8 @@ public final class ComposedPhase {
         return given;
     }
 
-    List<Labelled> reachedBefore(GoodRoundChain chain, int step) {
+    /** What the good round before this step has reached; in step 0, the start of the termination. */
+    public List<Labelled> reachedBefore(GoodRoundChain chain, int step) {
         Optional<GuidedClaim> reached = step == 0
                 ? chain.start()
                 : Optional.of(chain.links().get(step - 1).reached());
@@ -171,7 +172,8 @@ public final class ComposedPhase {
                 .toList();
     }
 
-    List<Labelled> conditions(GoodRoundChain chain, int step) {
+    /** What is true of the good round in this step besides the assumptions. */
+    public List<Labelled> conditions(GoodRoundChain chain, int step) {
         return premises.conditions(chain.links().get(step), round(step).index()).stream()
                 .map(each -> at(step, each))
                 .toList();

@@ -6,12 +6,15 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.liveness.LivenessCheck;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,10 +25,12 @@ final class LivenessTasks {
     private final RoundSystem system;
     private final List<ClosingRule> rules;
     private final LivenessCheck check;
+    private final Set<ProofObligation> composed;
     private final boolean hasInferredGoals;
 
     /** Tasks for the system of the context, with the lemmas that were inferred. They have not begun. */
-    LivenessTasks(ObligationContext<?> context, List<ClosingRule> rules) {
+    LivenessTasks(ObligationContext<?> context, ObligationDecisions decisions, List<ClosingRule> rules) {
+        this.composed = decisions.composed().keySet();
         this.context = context;
         this.system = context.system;
         this.rules = rules;
@@ -46,16 +51,22 @@ final class LivenessTasks {
 
     private LivenessRequirements of(GoodRoundChain chain, String className) {
         Settings settings = LivenessCheck.limited(context.options.proving());
+        int lastComposed = composed.stream()
+                .filter(each -> each.claim().equals(chain.name()))
+                .flatMapToInt(each -> each.link().stream())
+                .max()
+                .orElse(-1);
         try {
             Counterexamples<?> real = new Counterexamples<>(context.instances.loader(), system);
             LivenessCheck.Findings findings = context.results
                     .of(
                             LivenessCheck.Findings.class,
-                            () -> List.of(context.code.ofAll(), system, chain.name(), rules, settings))
+                            () -> List.of(context.code.ofAll(), system, chain.name(), lastComposed, rules, settings))
                     .orElse(() -> check.examine(
                             chain,
+                            lastComposed,
                             context.scheduler.prover(settings),
-                            (hasInferredGoals ? real.withInferredGoals() : real)::execute));
+                            hasInferredGoals ? real.withInferredGoals() : real));
             return check.described(chain, findings, className);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             // the verdicts stand without this check, so its failure must not change the exit code

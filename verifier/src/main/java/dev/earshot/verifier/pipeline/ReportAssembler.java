@@ -118,7 +118,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 .and(attempt.lemmaFile().close(proofs, isFinal));
         List<LivenessRequirements> liveness = isPart
                 ? List.of()
-                : new LivenessTasks(proofs.context(), model.closingRules()).of(verdicts.claims(), className);
+                : new LivenessTasks(proofs.context(), proofs.decisions(), model.closingRules())
+                        .of(verdicts.claims(), className);
         return new Report(
                 protocol.name(),
                 className,

@@ -50,7 +50,7 @@ class DiagnosisTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Take(), new Show());
+            return List.of(new Show(), new Take());
         }
 
         @Override
@@ -180,21 +180,19 @@ class DiagnosisTest {
     }
 
     @Test
-    void a_claim_of_an_earlier_good_round_that_is_not_repeated_is_named() {
+    void a_claim_of_an_earlier_good_round_need_not_be_repeated() {
         ClaimReport claim = claim(
                 adopt(spec -> spec.termination("shown")
+                        .then()
                         .when(PerRound.complete())
                         .then("all counted", g -> g.forAll(p -> p.counted == g.n()))
                         .then("all shown", g -> g.forAll(p -> p.shown == g.n()))
                         .when(PerRound.complete())
-                        .then("counted again", g -> g.forAll(p -> p.counted == g.n()))
                         .then("still counted", g -> g.forAll(p -> p.counted > 0))
                         .then("still shown", g -> g.forAll(p -> p.shown == g.n()))),
                 "shown");
 
-        assertThat(next(claim))
-                .isEqualTo(
-                        "repeat \"all shown\" in each then(…) up to \"still counted\"; with it, this round is proved");
+        assertThat(claim.verdict()).isInstanceOf(Verdict.Proved.class);
     }
 
     @Test
