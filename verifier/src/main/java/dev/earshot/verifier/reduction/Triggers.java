@@ -139,11 +139,26 @@ final class Triggers {
                     defined.add(apply);
                 }
             }
-            if (!defined.isEmpty()) {
+            if (!defined.isEmpty() && !(role == Role.STATE_PRIMED && isSender(variable, applications))) {
                 return defined;
             }
         }
         return sights(variable, seen);
+    }
+
+    /**
+     * Whether the clause defines something of a receiver by what this process sends. Then it only reads the fields of
+     * the process, also those that an earlier round has written.
+     */
+    private static boolean isSender(Var variable, Set<Apply> applications) {
+        return applications.stream()
+                .filter(heard -> ((Function) heard.symbol()).role() == Role.HEARD
+                        && heard.arity() == 2
+                        && heard.argument(1).equals(variable)
+                        && !heard.argument(0).equals(variable))
+                .anyMatch(heard -> applications.stream()
+                        .anyMatch(other -> isDefined((Function) other.symbol())
+                                && other.arguments().contains(heard.argument(0))));
     }
 
     /** Every application of which the variable is a part; with a field after the round, the field before it. */
