@@ -48,11 +48,16 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         this.before = before;
     }
 
-    /** Whether an obligation is false, and an invariant may change that. None helps where only the prover fails. */
+    /**
+     * Whether an open obligation is false of its own round, so that an invariant may close it, or divide its proof. None
+     * helps where the prover fails on a single round.
+     */
     static boolean mayHelp(ObligationDecisions decisions) {
         return decisions.byObligation().entrySet().stream()
                 .anyMatch(each -> each.getKey().restsOnInvariants()
-                        && each.getValue().outcome().orElse(null) instanceof Outcome.Refuted);
+                        && (each.getValue().outcome().orElse(null) instanceof Outcome.Refuted
+                                || (each.getValue().composed().isPresent()
+                                        && each.getValue().outcome().orElse(null) instanceof Outcome.Unknown)));
     }
 
     /**

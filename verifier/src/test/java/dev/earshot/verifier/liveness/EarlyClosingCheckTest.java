@@ -148,9 +148,8 @@ class EarlyClosingCheckTest {
 
     @Tag("medium")
     @Test
-    void a_goal_that_is_inferred_is_missed_like_one_that_is_written() {
+    void good_rounds_without_a_claim_between_them_are_judged_by_their_goal() {
         Report report = ToyBudget.verifier()
-                .inferring(true)
                 .verify(Protocol.of(
                         OnCalm::new,
                         spec -> spec.termination("all agree")
@@ -161,7 +160,8 @@ class EarlyClosingCheckTest {
 
         assertThat(LivenessRequirements.warningsOf(report))
                 .singleElement()
-                .satisfies(it -> assertThat(it.text()).contains("misses \"uniform\", and its inferred goal is false"));
+                .satisfies(it -> assertThat(it.text())
+                        .contains("misses \"uniform\", and \"all ring or none\" is false after the good rounds"));
     }
 
     @Tag("medium")

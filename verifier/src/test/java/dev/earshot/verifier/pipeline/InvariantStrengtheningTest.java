@@ -81,6 +81,10 @@ class InvariantStrengtheningTest {
 
     private static void assertRejected(SystemProofs<Fuse> result, String why) {
         assertThat(result.isAllProved()).isFalse();
+        assertUnused(result, why);
+    }
+
+    private static void assertUnused(SystemProofs<Fuse> result, String why) {
         assertThat(result.context().lemmas).isEqualTo(InferredLemmas.NONE);
         assertThat(result.notes()).singleElement().asString().startsWith("what was inferred is not used: " + why);
     }
@@ -125,8 +129,11 @@ class InvariantStrengtheningTest {
     void a_step_of_a_termination_is_proved_too_and_replaces_nothing_that_is_stated() {
         Term disarmed = formula(g -> g.none(p -> p.armed));
 
-        assertThat(between(g -> true, disarmed).isAllProved()).isTrue();
-        assertRejected(between(g -> true, CALM), "with it, ");
+        SystemProofs<Fuse> right = between(g -> true, disarmed);
+
+        assertThat(right.isAllProved()).isTrue();
+        assertThat(right.context().lemmas.steps()).hasSize(1);
+        assertUnused(between(g -> true, CALM), "with it, ");
         assertRejected(between(g -> g.forAll(p -> p.age == 1), disarmed), "with it, ");
     }
 }
