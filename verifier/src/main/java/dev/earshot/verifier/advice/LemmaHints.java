@@ -45,10 +45,11 @@ final class LemmaHints {
         if (kept.isEmpty()) {
             return round + " changes no field of " + claim + ", so no lemma about it helps; " + smaller();
         }
-        Optional<String> only = kept.keySet().stream()
+        Optional<String> only = kept.entrySet().stream()
                 .limit(TRIED)
-                .filter(field -> trials.glance(
-                        open.assuming(List.of(new Labelled(field + " stays", open.at(open.step(), kept.get(field)))))))
+                .filter(stays -> trials.glance(open.assuming(
+                        List.of(new Labelled(stays.getKey() + " stays", open.at(open.step(), stays.getValue()))))))
+                .map(Map.Entry::getKey)
                 .findFirst();
         String fields = only.orElseGet(() -> joined(List.copyOf(kept.keySet())));
         return only.map(field -> round + " is proved for " + claim + " where it leaves " + field + " unchanged, so ")

@@ -21,9 +21,9 @@ import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * Whether good rounds that were proved together still reach their goal if some of them close early.
@@ -34,7 +34,7 @@ import java.util.SortedMap;
  */
 final class ComposedClosingCheck {
     private final ComposedPhase phase;
-    private final SortedMap<Integer, EarlyClosingCheck> early;
+    private final NavigableMap<Integer, EarlyClosingCheck> early;
     private final ComposedObligation obligation;
     private final Sequent inCone;
 
@@ -46,7 +46,7 @@ final class ComposedClosingCheck {
      * @param early by good round, those up to the last that may miss their conditions; at least one
      */
     ComposedClosingCheck(
-            RoundSystem system, GoodRoundChain chain, int last, SortedMap<Integer, EarlyClosingCheck> early) {
+            RoundSystem system, GoodRoundChain chain, int last, NavigableMap<Integer, EarlyClosingCheck> early) {
         this.phase = ComposedPhase.of(system);
         this.early = early;
         List<Labelled> given = new ArrayList<>(phase.reachedBefore(chain, 0));

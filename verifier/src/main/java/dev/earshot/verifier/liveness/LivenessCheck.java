@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +79,8 @@ public final class LivenessCheck {
     public Findings examine(GoodRoundChain chain, int lastComposed, Prover prover, Counterexamples<?> real) {
         Premises premises = new Premises(system);
         LiveSetRequirements demands = LiveSetRequirements.of(system, chain, runtime, premises, prover);
-        SortedMap<Integer, SuspectRound> doubts = new TreeMap<>();
-        SortedMap<Integer, EarlyClosingCheck> composed = new TreeMap<>();
+        NavigableMap<Integer, SuspectRound> doubts = new TreeMap<>();
+        NavigableMap<Integer, EarlyClosingCheck> composed = new TreeMap<>();
         Map<Integer, Integer> ruleOf = new HashMap<>();
         for (int link = 0; link < chain.links().size(); link++) {
             for (int index = 0; index < rules.size(); index++) {
