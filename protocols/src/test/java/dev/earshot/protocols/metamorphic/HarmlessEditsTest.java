@@ -57,11 +57,40 @@ class HarmlessEditsTest {
     void guards_tallies_and_records_keep_the_proof() throws IOException {
         assertThat(missed(List.of(
                         Variant.of("OneThird", SourceEdit.GUARD, SourceEdit.INTEGER),
-                        Variant.of("OneThird", SourceEdit.RECORD, SourceEdit.REORDER, SourceEdit.DIVIDE),
+                        Variant.of(
+                                "OneThird",
+                                SourceEdit.RECORD,
+                                SourceEdit.REORDER,
+                                SourceEdit.EXCHANGE,
+                                SourceEdit.DIVIDE),
                         Variant.of("OneThird", SourceEdit.LOOP, SourceEdit.UNUSED),
                         Variant.of("WriteOnce", SourceEdit.LOOP, SourceEdit.OPTIONAL),
                         Variant.of("LastVoting", SourceEdit.RECORD, SourceEdit.SPLIT),
                         Variant.of("FastByzantine", SourceEdit.GUARD))))
+                .isEmpty();
+    }
+
+    /** Where an operand may be null, the two orders mean different things, and only the proof is kept. */
+    @Tag("medium")
+    @Test
+    void exchanging_the_operands_of_equals_changes_no_unit_of_effort() throws IOException {
+        Variant plain = Variant.of("OneThird");
+        Variant exchanged = Variant.of("OneThird", SourceEdit.EXCHANGE);
+        try (CompiledVariants compiled = new CompiledVariants(List.of(plain, exchanged), folder)) {
+            List<ObligationProof> proofs = ObligationProof.of(compiled.protocol(exchanged));
+
+            assertThat(ObligationProof.areProved(proofs)).isTrue();
+            assertThat(ObligationProof.effort(proofs))
+                    .isEqualTo(ObligationProof.effort(ObligationProof.of(compiled.protocol(plain))));
+        }
+    }
+
+    @Tag("heavy")
+    @Test
+    void every_algorithm_keeps_its_proof_if_operands_are_exchanged() throws IOException {
+        assertThat(missed(Variant.ALGORITHMS.stream()
+                        .map(it -> Variant.of(it, SourceEdit.EXCHANGE))
+                        .toList()))
                 .isEmpty();
     }
 

@@ -10,8 +10,10 @@ enum SourceEdit {
     UNUSED,
     /** A conjunction becomes two invariants, or two nested tests. */
     SPLIT,
-    /** The operands of conjunctions, disjunctions and equalities change places. */
+    /** The operands of conjunctions and disjunctions change places. */
     REORDER,
+    /** The operands of {@code equals} and {@code ==} change places. */
+    EXCHANGE,
     /** {@code k > n / 2} stands for {@code 2 * k > n}. */
     DIVIDE,
     /** Loops replace the methods of the mailbox. */

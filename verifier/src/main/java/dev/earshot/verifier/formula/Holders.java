@@ -91,8 +91,11 @@ public record Holders(Var process, Term holds, Term value) {
         return parts(one, canonical).equals(parts(other, canonical));
     }
 
-    private static Set<Term> parts(Term formula, UnaryOperator<Term> canonical) {
-        return conjuncts(formula).stream().map(canonical).collect(Collectors.toSet());
+    /** An equation counts as the set of its sides. */
+    private static Set<Set<Term>> parts(Term formula, UnaryOperator<Term> canonical) {
+        return conjuncts(formula).stream()
+                .map(part -> Set.copyOf(canonical.apply(part).operands(Operator.EQ)))
+                .collect(Collectors.toSet());
     }
 
     private static List<Term> conjuncts(Term formula) {

@@ -13,6 +13,7 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.normal.EquationOrientation;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.Prover.Patience;
@@ -110,7 +111,7 @@ public final class ProofSearch {
         for (Settings.Attempt attempt : settings.attempts()) {
             if (attempt.tier() == strategy.tier()) {
                 Run run = new Run(attempt, strategy);
-                Sequent flat = plain.computeIfAbsent(sequent, it -> new Flattening(it).plain());
+                Sequent flat = plain.computeIfAbsent(sequent, ProofSearch::flattened);
 
                 if (run.proves(flat)) {
                     steps = run.steps;
@@ -121,6 +122,11 @@ public final class ProofSearch {
             }
         }
         return false;
+    }
+
+    /** An equation of options or records falls into parts that depend on its sides, and that are equations again. */
+    static Sequent flattened(Sequent sequent) {
+        return EquationOrientation.of(new Flattening(EquationOrientation.of(sequent)).plain());
     }
 
     /** The proof, once {@link #proves} has answered true. */

@@ -7,7 +7,6 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.Choice;
-import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
@@ -387,7 +386,7 @@ public final class Prover {
      * the prover uses.
      */
     public List<Part> parts(Sequent sequent) {
-        return parts(Splitting.tasks(new Flattening(sequent).plain()));
+        return parts(Splitting.tasks(ProofSearch.flattened(sequent)));
     }
 
     private List<Part> parts(List<Task> tasks) {

@@ -29,11 +29,14 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Shadowed;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -114,6 +117,45 @@ class NormalFormsTest {
                         && test.argument(1) instanceof Bind
                 ? Literal.TRUE
                 : part;
+    }
+
+    private static Term exchanged(Term term) {
+        if (term instanceof Bind bind) {
+            return Terms.rebind(bind.binder(), bind.variables(), exchanged(bind.body()));
+        }
+        if (!(term instanceof Apply apply)) {
+            return term;
+        }
+        List<Term> arguments = new ArrayList<>(
+                apply.arguments().stream().map(NormalFormsTest::exchanged).toList());
+        if (apply.is(Operator.EQ)) {
+            Collections.reverse(arguments);
+        }
+        return Terms.rebuild(apply.symbol(), arguments);
+    }
+
+    @Test
+    void an_oriented_equation_says_the_same_unless_it_becomes_an_inequality() {
+        assertExact(
+                random -> exchanged(tallied(random)),
+                EquationOrientation::of,
+                part -> part instanceof Apply test
+                                && test.is(Operator.EQ)
+                                && Sort.isOrdered(test.argument(0).sort())
+                        ? le(test.argument(0), test.argument(1))
+                        : part);
+    }
+
+    @Test
+    void orientation_gives_one_formula_for_both_orders_of_the_sides() {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            Term open = tallied(new SplittableRandom(seed));
+            Term formula = forAll(List.copyOf(open.free()), open);
+
+            assertThat(new Fingerprint().of(EquationOrientation.of(exchanged(formula))))
+                    .as("seed %d", seed)
+                    .isEqualTo(new Fingerprint().of(EquationOrientation.of(formula)));
+        }
     }
 
     @Test
