@@ -17,49 +17,22 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** For all p and q: one of some literals holds, or enough processes r satisfy a condition on p and r. */
+/**
+ * For all p and q, and perhaps all keys of one {@link KeySpace}: one of some literals holds, or one of some
+ * {@link Count}s.
+ */
 public final class CandidateClause {
     public static final Var R = Var.fresh("r", Sort.PID);
 
-    /**
-     * That the processes with {@code either || (first && second)} reach a threshold. All are numbers in the grammar.
-     *
-     * @param either -1 if there is none
-     */
-    public record Quorum(int threshold, int either, int first, int second) {
-        boolean holds(LiteralValuation view) {
-            byte[] masks = view.masks;
-            return SIZES[(either < 0 ? 0 : masks[either]) | (masks[first] & masks[second])]
-                    >= view.leastCounts[threshold];
-        }
-
-        boolean isSimple() {
-            return either < 0 && first == second;
-        }
-
-        boolean implies(Quorum other) {
-            return threshold == other.threshold
-                    && (isSimple()
-                            ? first == other.either || (first == other.first && first == other.second)
-                            : either == other.either && first == other.first && second == other.second);
-        }
-    }
-
-    private static final int[] SIZES = IntStream.range(0, 1 << LiteralValuation.LARGEST_GROUP)
-            .map(Integer::bitCount)
-            .toArray();
-
     private final int[] literals;
-    private final @Nullable Quorum quorum;
+    private final Count[] counts;
 
-    public CandidateClause(@Nullable Quorum quorum, int... literals) {
+    CandidateClause(int[] literals, List<Count> counts) {
         this.literals = literals.clone();
-        this.quorum = quorum;
+        this.counts = counts.toArray(Count[]::new);
         Arrays.sort(this.literals);
     }
 
@@ -69,7 +42,10 @@ public final class CandidateClause {
         for (int literal : literals) {
             left &= ~view.masks[literal];
         }
-        return left == 0 || (quorum != null && quorum.holds(view)) ? 0 : left;
+        for (int i = 0; i < counts.length && left != 0; i++) {
+            left &= ~counts[i].holders(view);
+        }
+        return left;
     }
 
     public boolean excludes(List<LiteralValuation> views) {
@@ -81,47 +57,86 @@ public final class CandidateClause {
         return false;
     }
 
-    boolean subsumes(CandidateClause other) {
+    public boolean subsumes(CandidateClause other) {
         for (int literal : literals) {
             if (Arrays.binarySearch(other.literals, literal) < 0) {
                 return false;
             }
         }
-        return quorum == null || (other.quorum != null && quorum.implies(other.quorum));
+        for (Count count : counts) {
+            if (Arrays.stream(other.counts).noneMatch(count::implies)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The disjuncts as texts, once as they are and once with p and q exchanged. */
-    public record Shape(
-            Set<String> disjuncts,
-            Set<String> mirrored,
-            @Nullable Quorum quorum) {
+    public static final class Shape {
+        private final Set<String> disjuncts;
+        private final Set<String> mirrored;
+        private final List<Count> counts;
+
+        private Shape(List<Term> disjuncts, List<Count> counts) {
+            this.disjuncts =
+                    disjuncts.stream().map(it -> key(it, ClauseGrammar.P)).collect(Collectors.toSet());
+            this.mirrored =
+                    disjuncts.stream().map(it -> key(it, ClauseGrammar.Q)).collect(Collectors.toSet());
+            this.counts = counts;
+        }
+
         /** Unlike that of clauses, this test looks into guards and compares thresholds. */
         public boolean subsumes(Shape other, ClauseGrammar grammar) {
-            if (quorum == null) {
+            if (counts.isEmpty()) {
                 return other.disjuncts.containsAll(disjuncts) || other.disjuncts.containsAll(mirrored);
             }
-            return other.quorum != null
-                    && quorum.either == other.quorum.either
-                    && quorum.second == other.quorum.second
-                    && (quorum.first == other.quorum.first || other.quorum.isSimple())
-                    && other.disjuncts.containsAll(disjuncts)
-                    && grammar.isAsHigh(quorum.threshold, other.quorum.threshold);
+            return other.disjuncts.containsAll(disjuncts)
+                    && counts.stream()
+                            .allMatch(strong -> other.counts.stream().anyMatch(weak -> implies(strong, weak, grammar)));
+        }
+
+        private static boolean implies(Count strong, Count weak, ClauseGrammar grammar) {
+            return strong.implies(weak)
+                    || (strong instanceof Count.Quorum one
+                            && weak instanceof Count.Quorum other
+                            && one.either() == other.either()
+                            && one.second() == other.second()
+                            && (one.first() == other.first() || other.isSimple())
+                            && grammar.isAsHigh(one.threshold(), other.threshold()));
         }
     }
 
     public Shape shape(ClauseGrammar grammar) {
-        List<Term> disjuncts = Arrays.stream(literals)
-                .boxed()
-                .flatMap(it -> grammar.literals.get(it).term().operands(Operator.OR).stream())
-                .toList();
-        return new Shape(
-                disjuncts.stream().map(it -> key(it, ClauseGrammar.P)).collect(Collectors.toSet()),
-                disjuncts.stream().map(it -> key(it, ClauseGrammar.Q)).collect(Collectors.toSet()),
-                quorum);
+        return new Shape(disjunction(grammar).operands(Operator.OR), List.of(counts));
+    }
+
+    private Term disjunction(ClauseGrammar grammar) {
+        return Terms.or(Arrays.stream(literals)
+                .mapToObj(it -> grammar.literals.get(it).term())
+                .toList());
     }
 
     public boolean counts() {
-        return quorum != null;
+        return counts.length > 0;
+    }
+
+    /** Whether it speaks of no key, or of those of one space and has an anchor for them. */
+    boolean isAnchored(ClauseGrammar grammar) {
+        IntStream counted = Arrays.stream(counts)
+                .filter(it -> !(it instanceof Count.LockAtSomeKey))
+                .flatMapToInt(Count::literals);
+        List<KeySpace> spaces = IntStream.concat(Arrays.stream(literals), counted)
+                .map(it -> grammar.literals.get(it).space())
+                .filter(it -> it != LiteralValuation.NO_KEY)
+                .distinct()
+                .mapToObj(grammar.spaces::get)
+                .toList();
+        if (spaces.isEmpty()) {
+            return true;
+        }
+        return spaces.size() == 1
+                && Arrays.stream(counts).noneMatch(Count.LockAtSomeKey.class::isInstance)
+                && (spaces.get(0).isOfProcesses() || spaces.get(0).isAnchoredBy(disjunction(grammar)));
     }
 
     /** Short clauses are more often true, inductive and readable. */
@@ -130,9 +145,10 @@ public final class CandidateClause {
         for (int literal : literals) {
             cost += grammar.literals.get(literal).cost();
         }
-        return quorum == null
-                ? cost
-                : cost + grammar.literals.get(quorum.second()).cost() + (quorum.isSimple() ? 0.5 : 2);
+        for (Count count : counts) {
+            cost += count.cost(grammar);
+        }
+        return cost;
     }
 
     /** The formula, in which each guard comes once, and before what it guards. */
@@ -143,29 +159,9 @@ public final class CandidateClause {
                 .sorted(Comparator.comparing(literal -> !literal.ifAbsent() ? 2 : literal.isNegated() ? 0 : 1))
                 .forEach(literal ->
                         disjuncts.addAll(unless(disjuncts, literal.term()).operands(Operator.OR)));
-        if (quorum != null) {
-            IntFunction<Term> ofR = i -> i < 0
-                    ? Literal.FALSE
-                    : Rewriting.substitute(grammar.literals.get(i).term(), ClauseGrammar.Q, R);
-            Term body = Terms.or(
-                    ofR.apply(quorum.either()), Terms.and(ofR.apply(quorum.first()), ofR.apply(quorum.second())));
-            for (int literal : List.of(quorum.either(), quorum.first(), quorum.second())) {
-                for (Term absent : ofR.apply(literal).operands(Operator.OR)) {
-                    if (absent.free().equals(Set.of(ClauseGrammar.P))
-                            && unless(List.of(Terms.not(absent)), unless(disjuncts, body))
-                                    .equals(Literal.TRUE)) {
-                        disjuncts.add(absent);
-                    }
-                }
-            }
-            Term member = unless(disjuncts, body);
-            Term threshold = grammar.thresholds.get(quorum.threshold());
-            disjuncts.add(
-                    threshold.equals(PredicateMiner.SOME)
-                            ? Terms.exists(R, member)
-                            : threshold.equals(PredicateMiner.ALL)
-                                    ? Terms.forAll(R, member)
-                                    : PredicateMiner.reached(threshold, Terms.count(R, member)));
+        for (Count count : counts) {
+            Term counted = count.term(grammar, disjuncts);
+            disjuncts.add(counted);
         }
         // the prover splits cases on a count only outside the quantifiers
         List<Term> outside = disjuncts.stream()
@@ -176,10 +172,12 @@ public final class CandidateClause {
                 .toList();
         disjuncts.removeAll(outside);
         Term body = Terms.or(disjuncts);
+        List<Var> variables = new ArrayList<>(List.of(ClauseGrammar.P, ClauseGrammar.Q));
+        grammar.spaces.forEach(space -> variables.addAll(space.variables));
         return Terms.or(
                 Terms.or(outside),
                 Terms.forAll(
-                        List.of(ClauseGrammar.P, ClauseGrammar.Q),
+                        variables,
                         body.free().contains(ClauseGrammar.P)
                                 ? body
                                 : Rewriting.substitute(body, ClauseGrammar.Q, ClauseGrammar.P)));
@@ -212,7 +210,7 @@ public final class CandidateClause {
     }
 
     /** The term where all of these are false. */
-    private static Term unless(List<Term> known, Term term) {
+    static Term unless(List<Term> known, Term term) {
         if (known.contains(term) || known.contains(Terms.not(term))) {
             return known.contains(term) ? Literal.FALSE : Literal.TRUE;
         }

@@ -13,21 +13,28 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The literals about two processes p and q of which {@link CandidateClause}s are made, and their values in a state. */
+/**
+ * The literals of which {@link CandidateClause}s are made, and their values in a state. They speak of two processes p
+ * and q, and perhaps of one key.
+ */
 public final class ClauseGrammar {
     public static final Var P = Var.fresh("p", Sort.PID);
     public static final Var Q = Var.fresh("q", Sort.PID);
@@ -40,9 +47,18 @@ public final class ClauseGrammar {
      *
      * @param symbols of the test without its guard
      * @param cost how unwelcome it is in an invariant
+     * @param space the number of the {@link KeySpace} that it speaks of
+     * @param isAnchor whether it makes a clause one about those keys
      */
     public record Guarded(
-            Term term, Set<Function> symbols, double cost, Atom atom, boolean isNegated, boolean ifAbsent) {}
+            Term term,
+            Set<Function> symbols,
+            double cost,
+            Atom atom,
+            boolean isNegated,
+            boolean ifAbsent,
+            int space,
+            boolean isAnchor) {}
 
     /** A comparison of two features, which are given by their numbers like their guards. */
     public record Atom(boolean isOrder, int left, int right, int leftGuard, int rightGuard) {}
@@ -50,47 +66,104 @@ public final class ClauseGrammar {
     /** The literals that a number of q is greater than one of p, and that they are equal. */
     record Order(int greater, int equal) {}
 
-    private record Quantity(Term term, boolean isCarried) {}
+    /** @param keys by which it is reached in a collection */
+    private record Quantity(Term term, boolean isCarried, List<Term> keys) {
+        Quantity(Term term, boolean isCarried) {
+            this(term, isCarried, List.of());
+        }
+    }
 
     public final List<Guarded> literals = new ArrayList<>();
     final List<Order> orders = new ArrayList<>();
     public final List<Term> thresholds;
 
     public final PredicateMiner landmarks;
+    final StateSlots slots;
+    final List<KeySpace> spaces;
+    /** The terms that are evaluated in a state; all else is computed from their values. */
+    final List<Term> features = new ArrayList<>();
+
+    final BitSet firstOfAtom = new BitSet();
+
     private final StateAccessPaths parts;
+    private final ConstantTests constantTests;
     private final List<Function> parameters;
+    private final List<Layout.Update> initial;
     private final Map<Term, Integer> numbers = new HashMap<>();
     /** By the key of a test, whether it is negated, and its value where a part is absent. */
     private final Map<List<Object>, Integer> byTest = new HashMap<>();
-    /** The terms that are evaluated in a state; all else is computed from their values. */
-    private final List<Term> features = new ArrayList<>();
 
-    private final List<Quantity> quantities = new ArrayList<>();
-    private final BitSet firstOfAtom = new BitSet();
+    private final List<Integer> spacesOfFeatures = new ArrayList<>();
+    private final Set<Quantity> quantities = new LinkedHashSet<>();
     private final Map<List<Object>, int[]> leastCounts = new HashMap<>();
 
     public ClauseGrammar(RoundSystem system, StateAccessPaths parts) {
         this.parts = parts;
         this.parameters = system.parameters();
+        this.initial = system.initial().updates();
+        this.constantTests = new ConstantTests(system, parts);
         this.landmarks = new PredicateMiner(system, parts);
         this.thresholds = List.copyOf(landmarks.thresholds);
+        this.slots = new StateSlots(parts, landmarks);
+        this.spaces = slots.spaces();
         for (Var process : List.of(P, Q)) {
             if (system.speaksOf(Vocabulary.ALIVE)) {
                 flag(Terms.apply(Vocabulary.ALIVE, process));
             }
-            parts.all().stream()
-                    .filter(part -> part.arguments().size() == 1 && !landmarks.constants.containsKey(part.function()))
-                    .forEach(part ->
-                            read(Terms.apply(part.function(), process), landmarks.carried.contains(part.function())));
+            slots.fields(process).forEach(this::read);
             quantities.add(new Quantity(process, false));
         }
-        collections(landmarks.carried);
+        collections();
         landmarks.quantities.forEach(term -> quantities.add(new Quantity(term, false)));
         landmarks.carried.sentinels().forEach(term -> quantities.add(new Quantity(term, true)));
-        for (int i = 0; i < quantities.size(); i++) {
-            Quantity one = quantities.get(i);
-            for (Quantity other : quantities.subList(i + 1, quantities.size())) {
-                if (one.term().sort().equals(other.term().sort()) && one.isCarried() == other.isCarried()) {
+        // if there are too many, the comparisons of entries at fields and last indices are left out
+        comparisons(List.copyOf(quantities), true);
+        Set<Optional<String>> seen = new HashSet<>();
+        landmarks.tests.stream()
+                .filter(test -> seen.add(JavaClaimPrinter.of(test, parts, List.of(P, Q))))
+                .forEach(this::flag);
+        for (Var process : List.of(P, Q)) {
+            allSlots(process)
+                    .forEach(slot -> start(slot).ifPresent(start -> atom(true, start, slot.term(), Literal.TRUE, 1.2)));
+        }
+        records();
+        comparisons(List.copyOf(quantities), false);
+    }
+
+    private Stream<Slot> allSlots(Var process) {
+        return Stream.concat(slots.fields(process).stream(), slots.entries(process).stream());
+    }
+
+    /** The constant with which a number starts, unless it starts absent. */
+    Optional<Term> start(Slot number) {
+        if (number.isKey() || number.isValue() || number.part().isLength()) {
+            return Optional.empty();
+        }
+        boolean startsAbsent = Rewriting.functions(number.part().guard()).stream()
+                .anyMatch(guard -> initialConstant(guard)
+                        .filter(it -> it.equals(Literal.FALSE) || it.equals(Terms.integer(0)))
+                        .isPresent());
+        return initialConstant(number.function())
+                .filter(it -> !startsAbsent && it.sort() == Sort.INT && PredicateMiner.isSmall(it));
+    }
+
+    private Optional<Term> initialConstant(Function function) {
+        return initial.stream()
+                .filter(it -> it.function().equals(function) && it.value() instanceof Literal)
+                .map(Layout.Update::value)
+                .findFirst();
+    }
+
+    private void comparisons(List<Quantity> all, boolean arePlain) {
+        List<Boolean> isPlain = all.stream().map(this::isPlain).toList();
+        for (int i = 0; i < all.size(); i++) {
+            Quantity one = all.get(i);
+            for (int j = i + 1; j < all.size(); j++) {
+                Quantity other = all.get(j);
+                if (one.term().sort().equals(other.term().sort())
+                        && one.isCarried() == other.isCarried()
+                        && (isPlain.get(i) && isPlain.get(j)) == arePlain
+                        && areRelated(one, other)) {
                     compare(
                             one,
                             other.term(),
@@ -100,40 +173,80 @@ public final class ClauseGrammar {
                 }
             }
         }
-        Set<Optional<String>> seen = new HashSet<>();
-        landmarks.tests.stream()
-                .filter(test -> seen.add(JavaClaimPrinter.of(test, parts, List.of(P, Q))))
-                .forEach(this::flag);
     }
 
-    private void read(Term part, boolean isCarried) {
-        if (part.sort() == Sort.BOOL) {
-            flag(part);
-        } else if (part.sort() instanceof Sort.Enumeration sort) {
-            sort.constants().forEach(name -> atom(false, part, Terms.constant(sort, name), 1));
+    /** Whether no key of it is read from the state. */
+    private boolean isPlain(Quantity quantity) {
+        return parts.of(quantity.term()).isEmpty()
+                || ((Apply) quantity.term()).arguments().stream().noneMatch(ClauseGrammar::readsState);
+    }
+
+    static boolean readsState(Term term) {
+        return Rewriting.functions(term).stream().anyMatch(it -> it.role() == Role.STATE || it.role() == Role.INITIAL);
+    }
+
+    /** Entries are compared with fields, and with those entries that an algorithm is likely to relate to them. */
+    private boolean areRelated(Quantity one, Quantity other) {
+        int common = Math.min(one.keys().size(), other.keys().size());
+        if (one.keys().subList(0, common).equals(other.keys().subList(0, common))) {
+            return true;
         }
-        if (part.sort() != Sort.BOOL || isCarried) {
-            quantities.add(new Quantity(part, isCarried && part.sort() == Sort.INT));
+        List<Term> keys =
+                Stream.concat(one.keys().stream(), other.keys().stream()).toList();
+        if (keys.stream().anyMatch(key -> readsState(key) || spaceOf(key) != LiteralValuation.NO_KEY)) {
+            return false;
+        }
+        Set<Function> read = new HashSet<>(Rewriting.functions(one.term()));
+        read.addAll(Rewriting.functions(other.term()));
+        return keys.stream().noneMatch(key -> key.free().isEmpty())
+                || read.size() == 1
+                || read.stream().anyMatch(it -> it.role() == Role.INITIAL);
+    }
+
+    private void read(Slot slot) {
+        Term term = slot.term();
+        if (term.sort() == Sort.BOOL) {
+            flag(term);
+        } else if (term.sort() instanceof Sort.Enumeration sort) {
+            sort.constants().forEach(name -> atom(false, term, Terms.constant(sort, name), Literal.TRUE, 1));
+        }
+        if (term.sort() != Sort.BOOL || slot.isCarried()) {
+            quantities.add(new Quantity(term, slot.isCarried() && term.sort() == Sort.INT, slot.keys()));
         }
     }
 
-    private void collections(InputCarryingFields carried) {
-        List<Term> keys = quantities.stream().map(Quantity::term).toList();
+    private void collections() {
+        for (KeySpace space : spaces) {
+            for (Term anchor : space.anchors()) {
+                List<Term> bounds = anchor.operands(Operator.AND);
+                if (bounds.size() == 2) {
+                    // that an index is below the length means nothing of a negative one
+                    atom(false, bounds.get(1), Literal.TRUE, bounds.get(0), 1);
+                }
+            }
+        }
+        slots.entries(P).forEach(this::read);
+        slots.entries(Q).forEach(this::read);
+        for (KeySpace space : spaces) {
+            if (space.isOfProcesses()
+                    || space.anchors().stream().anyMatch(it -> parts.of(it).isEmpty())) {
+                Var index = space.variables.get(0);
+                quantities.add(new Quantity(index, false, List.of(index)));
+            }
+        }
+        subsets();
+        slots.entries(P).stream().filter(Slot::isKey).forEach(this::otherKeys);
+    }
+
+    private void subsets() {
         Map<Sort, Var> elements = new HashMap<>();
         List<Apply> members = new ArrayList<>();
         for (Var process : List.of(P, Q)) {
             for (StateAccessPaths.Part part : parts.all()) {
-                if (part.arguments().size() == 2) {
-                    Sort sort = part.arguments().get(1).sort();
-                    keys.stream()
-                            .filter(key ->
-                                    key.sort().equals(sort) && (part.isSet() || sort != Sort.PID || key instanceof Var))
-                            .forEach(key -> read(
-                                    Terms.apply(part.function(), process, key), carried.contains(part.function())));
-                    if (part.isSet()) {
-                        members.add((Apply) Terms.apply(
-                                part.function(), process, elements.computeIfAbsent(sort, it -> Var.fresh("e", it))));
-                    }
+                if (part.isSet() && part.function().parameters().size() == 2) {
+                    Var element = elements.computeIfAbsent(
+                            part.function().parameters().get(1), it -> Var.fresh("e", it));
+                    members.add((Apply) Terms.apply(part.function(), process, element));
                 }
             }
         }
@@ -144,6 +257,50 @@ public final class ClauseGrammar {
         }
     }
 
+    /** A clause has one key, so a literal speaks of the other entries of q. */
+    private void otherKeys(Slot key) {
+        if (key.isValue()) {
+            flag(StateSlots.otherKey(key));
+        } else if (key.term().sort() == Sort.INT) {
+            Term any = StateSlots.anyKey(key);
+            List.of(any, Rewriting.substitute(any, Q, P), StateSlots.largerKey(key))
+                    .forEach(this::flag);
+            for (Slot value : slots.entries(P)) {
+                if (value.isValue()
+                        && value.keys().equals(key.keys())
+                        && value.part().levels().equals(key.part().levels())) {
+                    flag(StateSlots.overruled(key, value));
+                    if (value.isKey()) {
+                        flag(StateSlots.conflict(key, value));
+                    }
+                }
+            }
+        }
+    }
+
+    /** That p and q hold equal records. */
+    private void records() {
+        Map<List<Object>, List<Term>> equalities = new LinkedHashMap<>();
+        Set<Function> guards = new HashSet<>();
+        parts.all().forEach(part -> guards.addAll(Rewriting.functions(part.guard())));
+        for (Slot slot : allSlots(P).toList()) {
+            if (slot.part().tense() == Tense.NOW
+                    && parts.of(slot.term()).isPresent()
+                    && !guards.contains(slot.function())
+                    && !slot.term().free().contains(Q)) {
+                slot.part()
+                        .record()
+                        .ifPresent(path -> equalities
+                                .computeIfAbsent(
+                                        List.of(path, ((Apply) slot.term()).arguments()), any -> new ArrayList<>())
+                                .add(Terms.eq(slot.term(), slot.ofQ())));
+            }
+        }
+        equalities.values().stream()
+                .filter(each -> each.size() > 1)
+                .forEach(each -> atom(false, Terms.and(each), Literal.TRUE, Literal.TRUE, 1.7));
+    }
+
     private void compare(Quantity quantity, Term other, boolean isOrdered) {
         Term one = quantity.term();
         boolean isValue = quantity.isCarried() || one.sort() != Sort.INT;
@@ -151,10 +308,10 @@ public final class ClauseGrammar {
         double cost = other instanceof Literal || one.free().isEmpty() ? 1.2 : 1;
         int greater = -1;
         if (isOrdered && PredicateMiner.isSmall(other)) {
-            greater = atom(true, one, other, isValue ? cost + 0.3 : cost);
-            atom(true, other, one, isValue ? cost + 0.3 : cost);
+            greater = atom(true, one, other, Literal.TRUE, isValue ? cost + 0.3 : cost);
+            atom(true, other, one, Literal.TRUE, isValue ? cost + 0.3 : cost);
         }
-        int equal = atom(false, one, other, cost);
+        int equal = atom(false, one, other, Literal.TRUE, cost);
         if (!isValue
                 && greater >= 0
                 && equal >= 0
@@ -165,17 +322,17 @@ public final class ClauseGrammar {
     }
 
     private void flag(Term test) {
-        atom(
-                false,
-                test,
-                Literal.TRUE,
-                Rewriting.functions(test).contains(Function.NUMBER)
-                        ? 1.6
-                        : test.free().isEmpty() ? 1.2 : 1);
+        boolean isOdd = Rewriting.functions(test).contains(Function.NUMBER)
+                && parts.of(test).isEmpty();
+        atom(false, test, Literal.TRUE, Literal.TRUE, isOdd ? 1.6 : test.free().isEmpty() ? 1.2 : 1);
     }
 
-    /** Adds the literals of a comparison, and returns the number of the plain one, or -1 if there is none. */
-    private int atom(boolean isOrder, Term left, Term right, double cost) {
+    /**
+     * Adds the literals of a comparison, and returns the number of the plain one, or -1 if there is none.
+     *
+     * @param condition guards it, besides that its parts exist
+     */
+    private int atom(boolean isOrder, Term left, Term right, Term condition, double cost) {
         Term test;
         try {
             test = isOrder ? Terms.lt(left, right) : Terms.eq(left, right);
@@ -183,44 +340,106 @@ public final class ClauseGrammar {
             // a sentinel at the end of the range of long
             return -1;
         }
-        if (test instanceof Literal
-                || literals.size() > MOST_LITERALS
-                || JavaClaimPrinter.of(test, parts, List.of(P, Q)).isEmpty()) {
+        Term leftGuard = Terms.and(parts.guard(left), condition);
+        Term guard = Terms.and(leftGuard, parts.guard(right));
+        Term plain = Terms.and(guard, test);
+        if (plain instanceof Literal || test instanceof Literal) {
             return -1;
         }
-        Term guard = Terms.and(parts.guard(left), parts.guard(right));
-        Term plain = Terms.and(guard, test);
-        if (!numbers.containsKey(plain)) {
-            Atom atom = new Atom(
-                    isOrder, feature(left), feature(right), feature(parts.guard(left)), feature(parts.guard(right)));
-            Term absent = Terms.or(
-                    guard.operands(Operator.AND).stream().map(Terms::not).toList());
-            firstOfAtom.set(literals.size());
-            for (boolean ifAbsent : List.of(true, false)) {
-                for (boolean isNegated : List.of(false, true)) {
-                    Term signed = isNegated ? Terms.not(test) : test;
-                    Term term = ifAbsent ? Terms.or(absent, signed) : Terms.and(guard, signed);
-                    if (numbers.putIfAbsent(term, literals.size()) == null) {
-                        literals.add(new Guarded(
-                                term,
-                                Rewriting.functions(test),
-                                ifAbsent ? cost : cost + 0.1,
-                                atom,
-                                isNegated,
-                                ifAbsent));
-                    }
-                    byTest.putIfAbsent(
-                            List.of(CandidateClause.key(test, P), isNegated, ifAbsent), numbers.getOrDefault(term, -1));
+        boolean isNew = !numbers.containsKey(plain);
+        if (isNew && (literals.size() > MOST_LITERALS || !isPrintable(plain) || constantTests.isConstant(test))) {
+            return -1;
+        }
+        Term absent =
+                Terms.or(guard.operands(Operator.AND).stream().map(Terms::not).toList());
+        int space = spaceOf(plain);
+        Optional<Atom> atom = isNew
+                ? Optional.of(new Atom(
+                        isOrder, feature(left), feature(right), feature(leftGuard), feature(parts.guard(right))))
+                : Optional.empty();
+        firstOfAtom.set(literals.size());
+        for (boolean ifAbsent : List.of(true, false)) {
+            for (boolean isNegated : List.of(false, true)) {
+                Term signed = isNegated ? Terms.not(test) : test;
+                Term term = ifAbsent ? Terms.or(absent, signed) : Terms.and(guard, signed);
+                if (atom.isPresent()
+                        && !(term instanceof Literal)
+                        && numbers.putIfAbsent(term, literals.size()) == null) {
+                    literals.add(new Guarded(
+                            term,
+                            Rewriting.functions(test),
+                            ifAbsent ? cost : cost + 0.1,
+                            atom.get(),
+                            isNegated,
+                            ifAbsent,
+                            space,
+                            space != LiteralValuation.NO_KEY
+                                    && spaces.get(space).isAnchoredBy(term)));
+                }
+                if (numbers.containsKey(term)) {
+                    byTest.putIfAbsent(List.of(CandidateClause.key(signed, P), ifAbsent), numbers.get(term));
                 }
             }
         }
         return numbers.getOrDefault(plain, -1);
     }
 
+    private boolean isPrintable(Term test) {
+        List<KeySpace> spoken =
+                spaces.stream().filter(it -> it.isSpokenBy(test)).toList();
+        if (spoken.size() > 1) {
+            return false;
+        }
+        Term closed = spoken.isEmpty()
+                ? test
+                : Terms.forAll(
+                        spoken.get(0).variables,
+                        Terms.or(
+                                Terms.or(spoken.get(0).anchors().get(0).operands(Operator.AND).stream()
+                                        .map(Terms::not)
+                                        .toList()),
+                                test));
+        return JavaClaimPrinter.of(closed, parts, List.of(P, Q)).isPresent();
+    }
+
+    private int spaceOf(Term term) {
+        return IntStream.range(0, spaces.size())
+                .filter(i -> spaces.get(i).isSpokenBy(term))
+                .findFirst()
+                .orElse(LiteralValuation.NO_KEY);
+    }
+
+    int spaceOfFeature(int feature) {
+        return spacesOfFeatures.get(feature);
+    }
+
     /** The number of the literal for a test; -1 if there is none. */
     public int literal(Term test, boolean isNegated, boolean ifAbsent) {
-        int same = numbers.getOrDefault(isNegated ? Terms.not(test) : test, -1);
-        return byTest.getOrDefault(List.of(CandidateClause.key(test, P), isNegated, ifAbsent), same);
+        Term signed = isNegated ? Terms.not(test) : test;
+        return byTest.getOrDefault(List.of(CandidateClause.key(signed, P), ifAbsent), numbers.getOrDefault(signed, -1));
+    }
+
+    /** The clauses that state one fact of one process, or of each of its keys: bounds, and what a round resets. */
+    public List<CandidateClause> singles() {
+        List<Integer> ofOne = IntStream.range(0, literals.size())
+                .filter(i -> !literals.get(i).term().free().contains(Q))
+                .boxed()
+                .toList();
+        List<CandidateClause> clauses = new ArrayList<>();
+        for (int number : ofOne) {
+            Guarded literal = literals.get(number);
+            if (literal.space() == LiteralValuation.NO_KEY || literal.isAnchor()) {
+                clauses.add(new CandidateClause(new int[] {number}, List.of()));
+            } else if (literal.ifAbsent()) {
+                spaces.get(literal.space()).anchors().stream()
+                        .filter(has -> parts.of(has).isPresent() && !has.free().contains(Q))
+                        .mapToInt(has -> literal(has, true, true))
+                        .filter(lacks ->
+                                lacks >= 0 && !literals.get(lacks).atom().equals(literal.atom()))
+                        .forEach(lacks -> clauses.add(new CandidateClause(new int[] {lacks, number}, List.of())));
+            }
+        }
+        return clauses;
     }
 
     /** Whether the one threshold takes at least as many processes as the other, in each group that was seen. */
@@ -240,6 +459,7 @@ public final class ClauseGrammar {
     private int feature(Term term) {
         if (!features.contains(term)) {
             features.add(term);
+            spacesOfFeatures.add(spaceOf(term));
         }
         return features.indexOf(term);
     }
@@ -269,87 +489,30 @@ public final class ClauseGrammar {
         return IntStream.range(0, literals.size())
                 .filter(i -> {
                     Guarded literal = literals.get(i);
+                    long processes = Stream.of(P, Q)
+                            .filter(literal.term().free()::contains)
+                            .count();
                     return literal.ifAbsent()
                             && !literal.atom().isOrder()
-                            && (!literal.isNegated() || literal.term().free().size() == 1)
-                            && (literal.term().free().size() == 2
-                                    || literal.symbols().size() == 1)
+                            && (!literal.isNegated() || processes == 1)
+                            && (processes == 2 || literal.symbols().size() == 1)
                             && literal.symbols().stream().allMatch(it -> it.role() == Role.STATE)
                             && (literal.cost() == 1);
                 })
                 .toArray();
     }
 
-    /** The state from each of its processes. */
+    /** The state from each of its processes, and from each at each key that occurs in it. */
     public List<LiteralValuation> views(Structure state) {
         return views(state, UnaryOperator.identity());
     }
 
     /** @param shift moves a term to the moment that is meant */
     public List<LiteralValuation> views(Structure state, UnaryOperator<Term> shift) {
-        int n = state.n();
-        long[][] values = new long[features.size()][];
-        Arrays.setAll(values, i -> values(shift.apply(features.get(i)), state));
-        int[] least = leastCounts(state);
-        List<LiteralValuation> views = new ArrayList<>();
-        for (int p = 0; p < n; p++) {
-            byte[] masks = new byte[literals.size()];
-            int holds = 0;
-            int present = 0;
-            for (int i = 0; i < masks.length; i++) {
-                Guarded literal = literals.get(i);
-                Atom atom = literal.atom();
-                if (firstOfAtom.get(i)) {
-                    holds = 0;
-                    present = 0;
-                    for (int q = 0, at = p * n; q < n; q++, at++) {
-                        long left = values[atom.left()][at];
-                        long right = values[atom.right()][at];
-                        holds |= (atom.isOrder() ? left < right : left == right) ? 1 << q : 0;
-                        present |= (int) (values[atom.leftGuard()][at] & values[atom.rightGuard()][at]) << q;
-                    }
-                }
-                int signed = literal.isNegated() ? ~holds : holds;
-                masks[i] = (byte) ((literal.ifAbsent() ? signed | ~present : signed & present) & ((1 << n) - 1));
-            }
-            views.add(new LiteralValuation(masks, n, least));
-        }
-        return views;
+        return new ViewEvaluator(this, state, shift).views();
     }
 
-    private static long[] values(Term feature, Structure state) {
-        int n = state.n();
-        List<Value> processes = state.domain(Sort.PID);
-        boolean ofP = feature.free().contains(P);
-        boolean ofQ = feature.free().contains(Q);
-        long[] values = new long[n * n];
-        for (int p = 0; p < n; p++) {
-            for (int q = 0; q < n; q++) {
-                values[p * n + q] = !ofP && p > 0
-                        ? values[q]
-                        : !ofQ && q > 0
-                                ? values[p * n]
-                                : number(Evaluator.evaluate(
-                                        feature, state, Map.of(P, processes.get(p), Q, processes.get(q))));
-            }
-        }
-        return values;
-    }
-
-    private static long number(Value value) {
-        if (value instanceof Value.Truth truth) {
-            return truth.value() ? 1 : 0;
-        }
-        if (value instanceof Value.Int integer) {
-            return integer.value();
-        }
-        if (value instanceof Value.Process process) {
-            return process.index();
-        }
-        return value instanceof Value.Constant constant ? constant.index() : ((Value.Element) value).rank();
-    }
-
-    private int[] leastCounts(Structure state) {
+    int[] leastCounts(Structure state) {
         List<Object> group = new ArrayList<>(List.of(state.n()));
         parameters.forEach(parameter -> group.add(state.valueOf(parameter, List.of())));
         return leastCounts.computeIfAbsent(

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Names a clause by all that it says, as in "if p.ready, more than n/2 have ts > phase". */
 public final class ClauseNamer {
@@ -29,11 +28,13 @@ public final class ClauseNamer {
             Map.entry("g\\.alive\\((\\w)\\)", "$1.alive"),
             Map.entry("\\.isPresent\\(\\)| != null", " is set"),
             Map.entry("\\.isEmpty\\(\\)| == null", " is not set"),
-            Map.entry("\\.get(AsInt|AsLong)?\\(\\)|(?<=\\b[pqr])\\.id\\(\\)|\\(\\)|(?<![.\\w])g\\.|\\(long\\) |\"", ""),
-            Map.entry("!((?:initial )?[\\w.]+)\\.equals\\(([^()]*)\\)", "$1 != $2"),
+            Map.entry(
+                    "\\.get(AsInt|AsLong)?\\(\\)|(?<=\\b[pqrsk])\\.id\\(\\)|\\(\\)|(?<![.\\w])g\\.|\\(long\\) |\"", ""),
+            Map.entry("\\.get\\(([^()]+)\\)", "[$1]"),
+            Map.entry("!((?:initial )?[\\w.\\[\\]]+)\\.equals\\(([^()]*)\\)", "$1 != $2"),
             Map.entry("\\.equals\\(([^()]*)\\)", " = $1"),
             Map.entry("\\.compareTo\\(([^()]*)\\) (\\S+) 0", " $2 $1"),
-            Map.entry("(?<![.\\w])(?![pqr]\\.)(?:\\w+\\.)+(?=[A-Z])", ""),
+            Map.entry("(?<![.\\w])(?![pqrsk]\\.)(?:\\w+\\.)+(?=[A-Z])", ""),
             Map.entry("==", "="),
             Map.entry("&&", "and"),
             Map.entry("\\|\\|", "or"),
@@ -48,11 +49,26 @@ public final class ClauseNamer {
             "faults", Pattern.compile("!g\\.alive\\("),
             "p", Pattern.compile("\\bp\\.id\\("),
             "q", Pattern.compile("\\bq\\.id\\("),
-            "r", Pattern.compile("\\br\\.id\\("));
+            "r", Pattern.compile("\\br\\.id\\("),
+            "k", Pattern.compile("\\bk ->"));
 
     private static final Pattern STRING = Pattern.compile("\"([^\"]*)\"");
 
-    private ClauseNamer() {}
+    private final StateAccessPaths parts;
+    /** The quantifier of the clause, if the name leaves it out. */
+    private final Optional<Bind> all;
+
+    /** How many of p and q the clause speaks of. */
+    private final int processes;
+
+    private ClauseNamer(StateAccessPaths parts, Optional<Bind> all) {
+        this.parts = parts;
+        this.all = all;
+        this.processes = (int) all.stream()
+                .flatMap(it -> it.variables().stream())
+                .filter(it -> it.sort() == Sort.PID && !it.name().matches("k\\d*"))
+                .count();
+    }
 
     /** The name is the clause's Java where the shorter notation could be read as another claim. */
     public static String of(Term clause, StateAccessPaths parts) {
@@ -74,14 +90,16 @@ public final class ClauseNamer {
 
     private static String shortened(Term clause, StateAccessPaths parts) {
         List<Term> cases = new ArrayList<>(clause.operands(Operator.OR));
-        List<Var> scope = new ArrayList<>();
         if (cases.get(cases.size() - 1) instanceof Bind all
                 && all.is(Binder.FOR_ALL)
-                && all.variables().stream().allMatch(it -> it.sort() == Sort.PID)) {
+                && JavaClaimPrinter.within(all, List.of(), Literal.TRUE, parts).isPresent()) {
             cases.set(cases.size() - 1, all.body());
-            scope.addAll(all.variables());
+            return new ClauseNamer(parts, Optional.of(all)).implication(Terms.or(cases));
         }
-        Term body = Terms.or(cases);
+        return new ClauseNamer(parts, Optional.empty()).implication(clause);
+    }
+
+    private String implication(Term body) {
         List<Term> disjuncts = new ArrayList<>(body.operands(Operator.OR));
         // where a part is set, so is the record that holds it
         List<Term> guards = parts.guard(body).operands(Operator.AND);
@@ -89,25 +107,41 @@ public final class ClauseNamer {
                 .filter(guard -> body.operands(Operator.OR).contains(Terms.not(guard)))
                 .forEach(guard ->
                         parts.guard(guard).operands(Operator.AND).forEach(outer -> disjuncts.remove(Terms.not(outer))));
-        Term conclusion = disjuncts.stream()
-                .reduce((one, other) -> rank(one) > rank(other) ? one : other)
-                .orElse(body);
-        disjuncts.remove(conclusion);
+        // an index is never negative
+        guards.stream()
+                .filter(guard -> guard instanceof Apply order
+                        && order.is(Operator.LE)
+                        && order.argument(0).equals(Terms.integer(0))
+                        && order.argument(1) instanceof Var)
+                .forEach(guard -> disjuncts.remove(Terms.not(guard)));
+        List<Term> conclusions =
+                disjuncts.stream().filter(it -> quantity(it).isPresent()).toList();
+        if (conclusions.isEmpty()) {
+            conclusions = List.of(disjuncts.stream()
+                    .reduce((one, other) -> rank(one) > rank(other) ? one : other)
+                    .orElse(body));
+        }
+        disjuncts.removeAll(conclusions);
         StringJoiner name = new StringJoiner(" and ", "if ", ", ").setEmptyValue("");
-        disjuncts.forEach(each -> name.add(premise(Terms.not(each), parts, scope)));
-        String whole = name + conclusion(conclusion, parts, scope);
-        return scope.size() < 2 && quantified(conclusion).isEmpty() ? whole.replaceAll("(?<![.\\w])p\\.", "") : whole;
+        disjuncts.forEach(each -> name.add(premise(Terms.not(each))));
+        List<String> texts = conclusions.stream()
+                .map(it -> quantity(it).orElseGet(() -> text(it, List.of())))
+                .toList();
+        String whole = name + (texts.size() == 1 ? texts.get(0) : "(" + String.join(") or (", texts) + ")");
+        return processes < 2 && quantified(body).isEmpty() ? whole.replaceAll("(?<![.\\w])p\\.", "") : whole;
     }
 
-    private static String premise(Term premise, StateAccessPaths parts, List<Var> scope) {
-        String text = text(premise, parts, scope);
-        return premise instanceof Apply apply && (apply.is(Operator.OR) || apply.is(Operator.ITE))
+    private String premise(Term premise) {
+        Optional<String> counted = quantity(premise);
+        String text = counted.orElseGet(() -> text(premise, List.of()));
+        return counted.isPresent()
+                        || (premise instanceof Apply apply && (apply.is(Operator.OR) || apply.is(Operator.ITE)))
                 ? "(" + text + ")"
                 : text;
     }
 
     /** Solves a threshold for its count: {@code n < 2 * count + f} gives "more than (n - f)/2". */
-    private static Optional<String> amount(Term threshold, Bind count, StateAccessPaths parts, List<Var> scope) {
+    private Optional<String> amount(Term threshold, Bind count) {
         if (!(threshold instanceof Apply order && (order.is(Operator.LT) || order.is(Operator.LE)))) {
             return Optional.empty();
         }
@@ -121,20 +155,28 @@ public final class ClauseNamer {
             // not linear in the count
             return Optional.empty();
         }
-        String bound = text(lacking.apply(0), parts, scope).replaceAll("(?<![.\\w])p\\.", "");
+        String bound = text(lacking.apply(0), List.of()).replaceAll("(?<![.\\w])p\\.", "");
         boolean isSum = lacking.apply(0) instanceof Apply sum && sum.is(Operator.ADD);
         return Optional.of((order.is(Operator.LT) ? "more than " : "at least ")
                 + (factor.value() == 1 ? bound : (isSum ? "(" + bound + ")" : bound) + "/" + factor.value())
                         .replaceAll("(?<=\\d) \\* ", ""));
     }
 
-    private static int rank(Term disjunct) {
+    private int rank(Term disjunct) {
         if (quantified(disjunct).isPresent()) {
-            return 3;
+            return quantity(Terms.not(disjunct))
+                            .filter(any -> !isNegation(disjunct))
+                            .isPresent()
+                    ? -1
+                    : 3;
         }
-        return disjunct instanceof Apply apply && apply.is(Operator.NOT)
+        return isNegation(disjunct)
                 ? 0
                 : disjunct instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT)) ? 1 : 2;
+    }
+
+    private static boolean isNegation(Term term) {
+        return term instanceof Apply apply && apply.is(Operator.NOT);
     }
 
     private static Optional<Bind> quantified(Term disjunct) {
@@ -147,29 +189,28 @@ public final class ClauseNamer {
         return found.stream().findFirst();
     }
 
-    private static String conclusion(Term conclusion, StateAccessPaths parts, List<Var> scope) {
-        return quantified(conclusion)
-                .filter(bind -> bind.is(Binder.COUNT) || bind.equals(conclusion))
-                .flatMap(bind -> {
-                    List<Var> inner = Stream.concat(scope.stream(), bind.variables().stream())
-                            .toList();
-                    List<Term> guards = parts.guard(bind.body()).operands(Operator.AND);
-                    String member = text(
-                                    Terms.and(bind.body().operands(Operator.AND).stream()
-                                            .filter(it -> !guards.contains(it))
-                                            .toList()),
-                                    parts,
-                                    inner)
-                            .replaceAll("(?<![.\\w])" + (char) ('p' + scope.size()) + "\\.", "");
-                    return bind.is(Binder.COUNT)
-                            ? amount(conclusion, bind, parts, scope).map(it -> it + " have " + member)
-                            : Optional.of((bind.is(Binder.EXISTS) ? "some process has " : "all have ") + member);
-                })
-                .orElseGet(() -> text(conclusion, parts, scope));
+    /** The term in words, if it says that some, all or enough processes have something. */
+    private Optional<String> quantity(Term term) {
+        return quantified(term)
+                .filter(bind -> bind.is(Binder.COUNT) || bind.equals(term))
+                .flatMap(bind -> bind.is(Binder.COUNT)
+                        ? amount(term, bind).map(it -> it + " have " + member(bind))
+                        : Optional.of((bind.is(Binder.EXISTS) ? "some process has " : "all have ") + member(bind)));
     }
 
-    private static String text(Term term, StateAccessPaths parts, List<Var> scope) {
-        String text = JavaClaimPrinter.of(term, parts, scope.isEmpty() ? List.of(ClauseGrammar.P) : scope)
+    private String member(Bind bind) {
+        List<Term> guards = parts.guard(bind.body()).operands(Operator.AND);
+        Term member = Terms.and(bind.body().operands(Operator.AND).stream()
+                .filter(it -> !guards.contains(it))
+                .toList());
+        String counted = text(bind.variable(), bind.variables());
+        return text(member, bind.variables()).replaceAll("(?<![.\\w])" + Pattern.quote(counted) + "\\.", "");
+    }
+
+    private String text(Term term, List<Var> counted) {
+        String text = all.map(clause -> JavaClaimPrinter.within(clause, counted, term, parts))
+                .orElseGet(
+                        () -> JavaClaimPrinter.of(term, parts, counted.isEmpty() ? List.of(ClauseGrammar.P) : counted))
                 .orElseGet(term::toString);
         for (Map.Entry<String, String> rule : SHORTER) {
             text = text.replaceAll(rule.getKey(), rule.getValue());

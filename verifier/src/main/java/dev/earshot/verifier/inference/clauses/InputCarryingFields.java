@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
  * compared with neither counters nor phases.
  */
 public final class InputCarryingFields {
+    /** The keys of a set or map, or one component of them, which is an argument of a function. */
+    private record Key(Function has, int argument) {}
+
+    private final StateAccessPaths parts;
     private final Map<Function, Function> now = new HashMap<>();
     /** The functions and constants that meet in one assignment or comparison; n stands for any arithmetic. */
     private final List<Set<Object>> meetings = new ArrayList<>();
@@ -36,11 +41,16 @@ public final class InputCarryingFields {
     private final Set<Object> ordered = new HashSet<>();
 
     /** @param formulas of the code and the claims */
-    InputCarryingFields(RoundSystem system, List<Term> formulas) {
+    InputCarryingFields(RoundSystem system, StateAccessPaths parts, List<Term> formulas) {
+        this.parts = parts;
         for (Tense tense : Tense.values()) {
             system.functions().forEach(function -> now.put(tense.of(function), function));
         }
         formulas.forEach(formula -> Rewriting.visit(formula, this::notice));
+        system.rounds().stream()
+                .flatMap(round -> round.operators().stream())
+                .filter(it -> it.function().result() == Sort.INT && it.key().sort() == Sort.INT)
+                .forEach(it -> meet(it.function(), it.key()));
         system.initial().input().stream()
                 .flatMap(input -> input.functions().stream())
                 .forEach(this::follow);
@@ -48,6 +58,11 @@ public final class InputCarryingFields {
 
     public boolean contains(Function function) {
         return carried.contains(now.getOrDefault(function, function));
+    }
+
+    /** Whether inputs are what a set or map has as this argument of its function. */
+    boolean containsKey(Function has, int argument) {
+        return carried.contains(new Key(now.getOrDefault(has, has), argument));
     }
 
     /** Whether it matters which of two inputs is smaller. */
@@ -76,9 +91,7 @@ public final class InputCarryingFields {
                 .summaryStatistics();
         List<Term> bounds = new ArrayList<>();
         for (Function each : marks.getMin() < -1 || marks.getMax() > 1 ? Set.<Function>of() : functions) {
-            if (contains(each)
-                    && each.result() == Sort.INT
-                    && each.parameters().stream().allMatch(Sort.PID::equals)) {
+            if (contains(each) && each.result() == Sort.INT) {
                 List<Var> at = each.parameters().stream()
                         .map(sort -> Var.fresh("p", sort))
                         .toList();
@@ -93,7 +106,20 @@ public final class InputCarryingFields {
         return Terms.and(bounds);
     }
 
+    private void meet(Object one, Term other) {
+        Set<Object> met = new LinkedHashSet<>(List.of(one));
+        collect(other, met, new HashSet<>());
+        meetings.add(met);
+    }
+
     private void notice(Term term) {
+        if (term instanceof Apply apply
+                && apply.symbol() instanceof Function function
+                && parts.isMembership(now.getOrDefault(function, function))) {
+            IntStream.range(1, apply.arity())
+                    .filter(i -> apply.argument(i).sort() == Sort.INT)
+                    .forEach(i -> meet(new Key(now.getOrDefault(function, function), i), apply.argument(i)));
+        }
         if (term instanceof Apply apply && PredicateMiner.isComparison(apply)) {
             Set<Object> met = new LinkedHashSet<>();
             Set<Term> seen = new HashSet<>();

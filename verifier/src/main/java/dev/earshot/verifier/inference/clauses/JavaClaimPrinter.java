@@ -1,6 +1,7 @@
 package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -16,9 +17,12 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +33,7 @@ public final class JavaClaimPrinter {
     private static final int LARGEST = 400;
 
     private static final String VARIABLES = "pqrstuvw";
+    private static final String KEYS = "kjih";
 
     /** How tightly an expression binds. */
     private enum Level {
@@ -47,8 +52,19 @@ public final class JavaClaimPrinter {
         }
     }
 
+    /**
+     * How a variable that is a key, or a component of one, is written.
+     *
+     * @param name of the lambda's parameter
+     * @param whole the variables of all components
+     */
+    private record Key(String java, Class<?> type, String name, List<Var> whole) {}
+
     private final StateAccessPaths parts;
+    /** The processes. */
     private final List<Var> scope;
+
+    private final Map<Var, Key> keys = new HashMap<>();
     private boolean hasFailed;
     private boolean lacksProcess;
     private int nodes;
@@ -73,6 +89,30 @@ public final class JavaClaimPrinter {
         return writer.hasFailed ? Optional.empty() : Optional.of(java);
     }
 
+    /**
+     * The Java of a part of a clause.
+     *
+     * @param counted the processes that are bound between the clause and the part
+     */
+    static Optional<String> within(Bind clause, List<Var> counted, Term part, StateAccessPaths parts) {
+        JavaClaimPrinter writer = new JavaClaimPrinter(parts, List.of());
+        for (List<Var> open = clause.variables(); !open.isEmpty(); ) {
+            Optional<KeyRange> range = KeyRange.of(clause.binder(), open, clause.body(), parts);
+            if (range.isPresent()) {
+                writer.declare(
+                        range.get().variables(), range.get().type(), range.get().components());
+            } else if (open.get(0).sort() == Sort.PID) {
+                writer.declareProcess(open.get(0));
+            } else {
+                return Optional.empty();
+            }
+            open = open.subList(range.map(it -> it.variables().size()).orElse(1), open.size());
+        }
+        writer.scope.addAll(counted);
+        String java = writer.text(part).java();
+        return writer.hasFailed || writer.lacksProcess ? Optional.empty() : Optional.of(java);
+    }
+
     private static Text atom(String java) {
         return new Text(java, Level.ATOM);
     }
@@ -94,10 +134,17 @@ public final class JavaClaimPrinter {
                             : value + (value == (int) value ? "" : "L"));
         }
         if (term instanceof Bind bind) {
-            return subset(bind).orElseGet(() -> bound(bind, 0));
+            return subset(bind).orElseGet(() -> bound(bind.binder(), bind.variables(), bind.body()));
         }
         if (!(term instanceof Apply apply)) {
-            return atom(process(term) + ".id()");
+            Key key = keys.get((Var) term);
+            return atom(key == null || key.type() == RoundProcess.class ? process(term) + ".id()" : key.java());
+        }
+        Optional<Apply> length = parts.lengthOf(term);
+        if (length.isPresent()) {
+            Apply read = length.get();
+            StateAccessPaths.Part part = parts.applied(read).orElseThrow();
+            return atom(path(part.path(), part, read));
         }
         if (apply.symbol() instanceof Function function) {
             return call(function, apply);
@@ -152,7 +199,9 @@ public final class JavaClaimPrinter {
     /** An inferred claim is proved without overflow, so its Java must not compute with a field as an int. */
     private boolean mayOverflow(Term operand) {
         return arguments == 0
-                && (parts.of(operand).isPresent() || (operand instanceof Apply choice && choice.is(Operator.ITE)))
+                && (parts.of(operand).isPresent()
+                        || operand instanceof Var
+                        || (operand instanceof Apply choice && choice.is(Operator.ITE)))
                 && (typeOf(operand) == int.class || typeOf(operand) == Integer.class);
     }
 
@@ -177,6 +226,10 @@ public final class JavaClaimPrinter {
     }
 
     private Class<?> typeOf(Term term) {
+        Key key = term instanceof Var variable ? keys.get(variable) : null;
+        if (key != null) {
+            return key.type();
+        }
         if (term instanceof Apply choice && choice.is(Operator.ITE)) {
             // Java unboxes the branches only if their types differ
             List<Class<?>> types = List.of(typeOf(choice.argument(1)), typeOf(choice.argument(2)));
@@ -260,11 +313,8 @@ public final class JavaClaimPrinter {
         String name = ((Sort.Enumeration) apply.sort()).constants().get(((Shape) apply.symbol()).index());
         return name.startsWith("\"")
                 ? atom(name)
-                : parts.all().stream()
-                        .filter(part -> part.function().result().equals(apply.sort())
-                                && part.type().isEnum())
-                        .findFirst()
-                        .map(part -> atom(parts.name(part.type()) + "." + name))
+                : parts.enumOf(apply.sort())
+                        .map(type -> atom(parts.name(type) + "." + name))
                         .orElseGet(this::failure);
     }
 
@@ -272,24 +322,46 @@ public final class JavaClaimPrinter {
         if (!(term instanceof Var variable)) {
             return "g.at(" + text(term).java() + ")";
         }
+        Key key = keys.get(variable);
+        if (key != null) {
+            return key.type() == RoundProcess.class ? key.java() : "g.at(" + key.java() + ")";
+        }
         int index = scope.lastIndexOf(variable);
         return index < 0 || index >= VARIABLES.length() || term.sort() != Sort.PID
                 ? failure().java()
                 : VARIABLES.substring(index, index + 1);
     }
 
-    private String path(StateAccessPaths.Part part, Term owner) {
-        return part.path()
-                .replace("@", part.tense() == Tense.INITIAL ? "init.at(" + process(owner) + ")" : process(owner));
+    /** A path of the part, or of a collection that holds it, at the arguments of the application. */
+    private String path(String path, StateAccessPaths.Part part, Apply apply) {
+        String owner = process(apply.argument(0));
+        String java = path.replace("@", part.tense() == Tense.INITIAL ? "init.at(" + owner + ")" : owner);
+        int first = 1;
+        for (int i = 0; i < part.levels().size(); i++) {
+            StateAccessPaths.Keys level = part.levels().get(i);
+            List<Term> key =
+                    apply.arguments().subList(first, first + level.variables().size());
+            first += key.size();
+            if (path.contains("#" + i)) {
+                java = java.replace("#" + i, level.type().isRecord() ? wholeKey(key) : argument(key.get(0)));
+            }
+        }
+        return java;
+    }
+
+    /** A record is a key only as it was bound, since its constructor might refuse other components. */
+    private String wholeKey(List<Term> components) {
+        Key key = components.get(0) instanceof Var first ? keys.get(first) : null;
+        return key != null && key.whole().equals(components) && !key.java().equals(key.name())
+                ? key.name()
+                : failure().java();
     }
 
     private Text call(Function function, Apply apply) {
         Optional<StateAccessPaths.Part> part = parts.of(apply);
         if (part.isPresent()) {
-            String java = path(part.get(), apply.argument(0));
-            return new Text(
-                    apply.arity() == 1 ? java : java.replace("#", argument(apply.argument(1))),
-                    java.endsWith(" != null") ? Level.COMPARISON : Level.ATOM);
+            String java = path(part.get().path(), part.get(), apply);
+            return new Text(java, java.endsWith(" != null") ? Level.COMPARISON : Level.ATOM);
         }
         if (apply.is(Function.N) || apply.is(Vocabulary.PHASE)) {
             return atom("g." + function.name() + "()");
@@ -312,17 +384,85 @@ public final class JavaClaimPrinter {
                 : failure();
     }
 
-    private Text bound(Bind bind, int index) {
-        if (index == bind.variables().size()) {
-            return text(bind.body());
+    private Text bound(Binder binder, List<Var> open, Term body) {
+        if (open.isEmpty()) {
+            return text(body);
         }
-        Var variable = bind.variables().get(index);
-        scope.add(variable);
-        String method = bind.is(Binder.COUNT) ? "count" : bind.is(Binder.EXISTS) ? "exists" : "forAll";
+        Optional<KeyRange> range = KeyRange.of(binder, open, body, parts);
+        if (range.isPresent()) {
+            return ranged(binder, open, range.get());
+        }
+        Var variable = open.get(0);
+        boolean isKey = declareProcess(variable);
+        String method = binder == Binder.COUNT ? "count" : binder == Binder.EXISTS ? "exists" : "forAll";
         String java = "g." + method + "(" + process(variable) + " -> "
-                + bound(bind, index + 1).java() + ")";
-        scope.remove(scope.size() - 1);
+                + bound(binder, open.subList(1, open.size()), body).java() + ")";
+        if (isKey) {
+            keys.remove(variable);
+        } else {
+            scope.remove(scope.size() - 1);
+        }
         return atom(java);
+    }
+
+    /** Whether the process is the key of a clause, and so is called k. */
+    private boolean declareProcess(Var variable) {
+        boolean isKey = variable.sort() == Sort.PID && variable.name().equals("k");
+        if (isKey) {
+            declare(List.of(variable), RoundProcess.class, List.of());
+        } else {
+            scope.add(variable);
+        }
+        return isKey;
+    }
+
+    private String declare(List<Var> variables, Class<?> type, List<Class<?>> components) {
+        int index = (int) keys.values().stream().map(Key::name).distinct().count();
+        if (index >= KEYS.length() || variables.stream().anyMatch(keys::containsKey)) {
+            return failure().java();
+        }
+        String name = KEYS.substring(index, index + 1);
+        for (int i = 0; i < variables.size(); i++) {
+            RecordComponent component = type.isRecord() ? type.getRecordComponents()[i] : null;
+            keys.put(
+                    variables.get(i),
+                    component == null
+                            ? new Key(name, type, name, variables)
+                            : new Key(name + "." + component.getName() + "()", components.get(i), name, variables));
+        }
+        return name;
+    }
+
+    /** A quantifier over keys is a stream of them. What does not depend on the key comes first, since it guards the stream. */
+    private Text ranged(Binder binder, List<Var> open, KeyRange range) {
+        boolean isAll = binder == Binder.FOR_ALL;
+        String source;
+        boolean isIndex = range.source().sort() == Sort.INT;
+        boolean isMap = false;
+        if (isIndex) {
+            source = "java.util.stream.IntStream.range(0, " + argument(range.source()) + ")";
+        } else {
+            StateAccessPaths.Part has = parts.of(range.source()).orElseThrow();
+            source = path(has.innermost().collection(), has, (Apply) range.source());
+            isMap = has.innermost().isMap();
+        }
+        Text stream;
+        if (!isIndex && range.inside() instanceof Literal) {
+            stream = new Text(source + (isAll ? ".size() == 0" : ".size() > 0"), Level.COMPARISON);
+        } else {
+            String name = declare(range.variables(), range.type(), range.components());
+            stream = atom(source + (isIndex ? "" : isMap ? ".keySet().stream()" : ".stream()")
+                    + (isAll ? ".allMatch(" : ".anyMatch(") + name + " -> "
+                    + bound(binder, open.subList(range.variables().size(), open.size()), range.inside())
+                            .java()
+                    + ")");
+            range.variables().forEach(keys::remove);
+        }
+        if (range.outside() instanceof Literal) {
+            return stream;
+        }
+        Level level = isAll ? Level.OR : Level.AND;
+        return new Text(text(range.outside()).at(level) + (isAll ? " || " : " && ") + stream.java(), level);
     }
 
     private Optional<Text> subset(Bind bind) {
@@ -334,13 +474,16 @@ public final class JavaClaimPrinter {
         Var element = bind.variables().get(outer.size());
         List<Term> members = List.of(Terms.not(sides.get(0)), sides.get(1));
         if (typeOf(members.get(0)) != typeOf(members.get(1))
+                || outer.stream().anyMatch(it -> it.sort() != Sort.PID)
                 || !members.stream().allMatch(each -> isMembership(each, element))) {
             return Optional.empty();
         }
         scope.addAll(outer);
         List<String> sets = members.stream()
-                .map(each -> path(parts.of(each).orElseThrow(), ((Apply) each).argument(0))
-                        .replace(".contains(#)", ""))
+                .map(each -> {
+                    StateAccessPaths.Part set = parts.of(each).orElseThrow();
+                    return path(set.innermost().collection(), set, (Apply) each);
+                })
                 .toList();
         String java = typeOf(members.get(0)) == PidSet.class
                 ? sets.get(0) + ".isSubsetOf(" + sets.get(1) + ")"
@@ -355,6 +498,7 @@ public final class JavaClaimPrinter {
     private boolean isMembership(Term term, Var element) {
         return parts.of(term).filter(StateAccessPaths.Part::isSet).isPresent()
                 && term instanceof Apply apply
+                && apply.arity() == 2
                 && apply.argument(1).equals(element)
                 && !apply.argument(0).free().contains(element);
     }

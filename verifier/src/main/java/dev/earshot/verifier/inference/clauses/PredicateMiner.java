@@ -37,7 +37,7 @@ public final class PredicateMiner {
     static final Term ALL = Terms.le(Terms.n(), COUNT);
 
     /** Of larger constants, small groups and short runs say nothing. */
-    private static final int LARGEST_CONSTANT = 40;
+    static final int LARGEST_CONSTANT = 40;
 
     /** Numbers and processes that fields are compared with. */
     final Set<Term> quantities = new LinkedHashSet<>();
@@ -56,10 +56,18 @@ public final class PredicateMiner {
     /** The fields that keep a value which all processes compute alike, such as the size of a quorum. */
     final Map<Function, Term> constants = new LinkedHashMap<>();
 
+    /** The flags that start false and are never assigned, such as that of a decision which the algorithm does not use. */
+    final Set<Function> neverSet = new HashSet<>();
+
+    /** The functions by which the code turns a process into a number, and so into an index. */
+    final Set<Function> numberings = new LinkedHashSet<>();
+
     private final StateAccessPaths parts;
+    private final CountingTerms counts;
 
     PredicateMiner(RoundSystem system, StateAccessPaths parts) {
         this.parts = parts;
+        this.counts = new CountingTerms(system);
         quantities.addAll(
                 List.of(Vocabulary.phase(), Terms.add(Vocabulary.phase(), Terms.integer(1)), Terms.integer(0)));
         Premises premises = new Premises(system);
@@ -83,6 +91,9 @@ public final class PredicateMiner {
                         && isConstant(it.value())
                         && isNeverWritten(it.function(), system))
                 .forEach(it -> constants.put(it.function(), it.value()));
+        system.initial().updates().stream()
+                .filter(it -> it.value().equals(Literal.FALSE) && isNeverWritten(it.function(), system))
+                .forEach(it -> neverSet.add(it.function()));
         constants.forEach((field, value) -> tests.add(Terms.eq(Terms.apply(field, ClauseGrammar.P), value)));
         for (Term formula : formulas) {
             Rewriting.visit(
@@ -104,15 +115,14 @@ public final class PredicateMiner {
             withoutLiars(system.parameters().stream().filter(assumed::contains).toList());
         }
         system.rounds().forEach(round -> premises.environment(round.index()).forEach(it -> formulas.add(it.formula())));
-        this.carried = new InputCarryingFields(system, formulas);
+        this.carried = new InputCarryingFields(system, parts, formulas);
     }
 
     private static boolean isNeverWritten(Function field, RoundSystem system) {
         return system.rounds().stream()
                 .flatMap(round -> round.updates().stream())
                 .filter(it -> it.function().equals(field))
-                .allMatch(it ->
-                        it.value().equals(Terms.apply(field, it.arguments().get(0))));
+                .allMatch(it -> it.value().equals(Terms.apply(field, List.<Term>copyOf(it.arguments()))));
     }
 
     static boolean isComparison(Apply apply) {
@@ -141,6 +151,9 @@ public final class PredicateMiner {
         if (apply.is(Vocabulary.COORDINATOR) || apply.is(Function.IN_TURN)) {
             quantities.addAll(instances(apply));
         }
+        if (apply.is(Function.NUMBER) || apply.is(Function.POSITION)) {
+            numberings.add((Function) apply.symbol());
+        }
         if (!isComparison(apply)) {
             return;
         }
@@ -165,27 +178,17 @@ public final class PredicateMiner {
             }
         }
         if (!apply.is(Operator.EQ)) {
-            Term shape = Terms.rebuild(
-                    apply.symbol(),
-                    apply.arguments().stream().map(PredicateMiner::counted).toList());
-            threshold(shape, Rewriting.functions(apply));
-            threshold(Terms.not(shape), Rewriting.functions(apply));
+            for (Term left : counts.cases(apply.argument(0), COUNT)) {
+                for (Term right : counts.cases(apply.argument(1), COUNT)) {
+                    Term shape = Terms.rebuild(apply.symbol(), List.of(left, right));
+                    threshold(shape, Rewriting.functions(apply));
+                    threshold(Terms.not(shape), Rewriting.functions(apply));
+                }
+            }
         }
     }
 
-    /** A side of a comparison, where whatever varies is taken for a count. */
-    private static Term counted(Term side) {
-        if (isConstant(side)) {
-            return side;
-        }
-        return side instanceof Apply sum && (sum.is(Operator.ADD) || sum.is(Operator.MUL))
-                ? Terms.rebuild(
-                        sum.symbol(),
-                        sum.arguments().stream().map(PredicateMiner::counted).toList())
-                : COUNT;
-    }
-
-    private static boolean isConstant(Term term) {
+    static boolean isConstant(Term term) {
         return term.free().isEmpty()
                 && Rewriting.functions(term).stream()
                         .allMatch(it ->
@@ -197,8 +200,7 @@ public final class PredicateMiner {
                 && isComparison(apply)
                 && isConstant(apply.argument(0))
                 && !isConstant(apply.argument(1))
-                && isSmall(apply)
-                && !Rewriting.functions(apply).contains(Vocabulary.PHASE)) {
+                && isSmall(apply)) {
             thresholds.add(apply);
             if (!apply.equals(SOME) && !apply.equals(ALL)) {
                 ofSenders.computeIfAbsent(apply, any -> new HashSet<>()).addAll(read);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -68,7 +69,7 @@ public final class SeparatingClauseFinder {
     private final long[] signatures;
 
     private final BitSet varying = new BitSet();
-    private final Map<Counting, List<CandidateClause.Quorum>> quorums = new HashMap<>();
+    private final Map<List<Object>, List<Count>> quorums = new HashMap<>();
 
     /** @param effort is told the units of effort that the search spends, and may end it by throwing */
     public SeparatingClauseFinder(
@@ -83,6 +84,10 @@ public final class SeparatingClauseFinder {
                 .mapToInt(i -> i)
                 .toArray();
         this.signatures = new long[grammar.literals.size()];
+        for (int literal : slice) {
+            ClauseGrammar.Guarded guarded = grammar.literals.get(literal);
+            signatures[literal] = 2L * (guarded.space() + 1) + (guarded.isAnchor() ? 1 : 0);
+        }
         for (LiteralValuation view : examples) {
             for (int literal : slice) {
                 signatures[literal] = signatures[literal] * 1_000_003 + view.masks[literal];
@@ -128,8 +133,11 @@ public final class SeparatingClauseFinder {
         return literals.filter(i -> seen.add(signatures[i])).toArray();
     }
 
-    private List<CandidateClause.Quorum> quorums(Counting counting) {
-        int[] bodies = distinct(Arrays.stream(slice).filter(varying::get));
+    private List<Count> quorums(Counting counting, int space) {
+        IntPredicate isCountable = literal -> varying.get(literal)
+                && (grammar.literals.get(literal).space() == space
+                        || grammar.literals.get(literal).space() == LiteralValuation.NO_KEY);
+        int[] bodies = distinct(Arrays.stream(slice).filter(isCountable));
         List<int[]> groups =
                 Arrays.stream(examples).map(view -> view.leastCounts).distinct().toList();
         Set<List<Integer>> seen = new HashSet<>();
@@ -141,22 +149,29 @@ public final class SeparatingClauseFinder {
                 .sorted(Comparator.comparing(i -> grammar.thresholds.get(i).equals(PredicateMiner.SOME)))
                 .mapToInt(i -> i)
                 .toArray();
-        List<CandidateClause.Quorum> all = new ArrayList<>();
+        List<Count> all = new ArrayList<>();
         for (int threshold : thresholds) {
             for (int body : bodies) {
                 if (counting == Counting.LITERAL) {
-                    all.add(new CandidateClause.Quorum(threshold, -1, body, body));
+                    all.add(new Count.Quorum(threshold, Count.Quorum.NONE, body, body));
                 } else if (!grammar.thresholds.get(threshold).equals(PredicateMiner.ALL) && all.size() < MOST_QUORUMS) {
                     grammar.orders.stream()
-                            .filter(order -> varying.get(order.greater()))
-                            .forEach(order -> all.add(
-                                    new CandidateClause.Quorum(threshold, order.greater(), order.equal(), body)));
+                            .filter(order -> isCountable.test(order.greater()))
+                            .forEach(order ->
+                                    all.add(new Count.Quorum(threshold, order.greater(), order.equal(), body)));
                     Arrays.stream(bodies).filter(other -> other < body).forEach(other -> {
-                        all.add(new CandidateClause.Quorum(threshold, -1, other, body));
-                        all.add(new CandidateClause.Quorum(threshold, other, body, body));
+                        all.add(new Count.Quorum(threshold, Count.Quorum.NONE, other, body));
+                        all.add(new Count.Quorum(threshold, other, body, body));
                     });
                 }
             }
+        }
+        if (counting == Counting.LITERAL) {
+            // "some" and "all" are the complements of each other
+            IntStream.of(thresholds)
+                    .filter(threshold -> threshold >= 2)
+                    .forEach(threshold -> Arrays.stream(bodies)
+                            .forEach(body -> all.add(new Count.NoQuorum(threshold, body, body, body))));
         }
         return all;
     }
@@ -167,11 +182,11 @@ public final class SeparatingClauseFinder {
         final long[] meeting;
         int size;
 
-        Objection(LiteralValuation view, int q, int[] candidates) {
+        Objection(LiteralValuation view, int[] candidates, IntPredicate meets) {
             this.view = view;
             this.meeting = new long[words(candidates)];
             for (int i = 0; i < candidates.length; i++) {
-                int bit = (view.masks[candidates[i]] >> q) & 1;
+                int bit = meets.test(candidates[i]) ? 1 : 0;
                 meeting[i >> 6] |= (long) bit << i;
                 size += bit;
             }
@@ -208,6 +223,11 @@ public final class SeparatingClauseFinder {
             this.found = found;
             this.offer = offer;
             this.candidates = distinct(Arrays.stream(slice).filter(i -> ((view.masks[i] >> q) & 1) == 0));
+            if (view.space != LiteralValuation.NO_KEY) {
+                // the view without a key gives the other clauses
+                objections.add(new Objection(
+                        view, candidates, i -> grammar.literals.get(i).isAnchor()));
+            }
         }
 
         void search(Form form) {
@@ -219,9 +239,9 @@ public final class SeparatingClauseFinder {
             if (form.counting() == Counting.NOTHING) {
                 extend(null, chosen, 0, allowed);
             } else {
-                for (CandidateClause.Quorum quorum :
-                        quorums.computeIfAbsent(form.counting(), SeparatingClauseFinder.this::quorums)) {
-                    if (goesOn() && !quorum.holds(view)) {
+                for (Count quorum : quorums.computeIfAbsent(
+                        List.of(form.counting(), view.space), any -> quorums(form.counting(), view.space))) {
+                    if (goesOn() && quorum.holders(view) == 0) {
                         extend(quorum, chosen, 0, allowed);
                     }
                 }
@@ -233,11 +253,11 @@ public final class SeparatingClauseFinder {
             return clauses < MOST_CLAUSES && tests++ < MOST_TESTS;
         }
 
-        private void extend(CandidateClause.@Nullable Quorum quorum, int[] chosen, int count, long[] allowed) {
+        private void extend(@Nullable Count quorum, int[] chosen, int count, long[] allowed) {
             long[] next = null;
             for (int i = 0; i < objections.size(); i++, tests++) {
                 Objection objection = objections.get(i);
-                if (objection.isMet(chosen, count) || (quorum != null && quorum.holds(objection.view))) {
+                if (objection.isMet(chosen, count) || (quorum != null && quorum.holders(objection.view) != 0)) {
                     continue;
                 }
                 next = next == null ? Arrays.copyOf(allowed, allowed.length) : next;
@@ -252,7 +272,7 @@ public final class SeparatingClauseFinder {
             if (next == null) {
                 int[] literals = new int[count];
                 Arrays.setAll(literals, i -> candidates[chosen[i]]);
-                if (meetsObjection(new CandidateClause(quorum, literals))) {
+                if (meetsObjection(new CandidateClause(literals, quorum == null ? List.of() : List.of(quorum)))) {
                     extend(quorum, chosen, count, allowed);
                 }
                 return;
@@ -287,7 +307,8 @@ public final class SeparatingClauseFinder {
                     examples[i] = examples[i / 8];
                     examples[i / 8] = example;
                 }
-                Objection objection = new Objection(example, Integer.numberOfTrailingZeros(violators), candidates);
+                int q = Integer.lowestOneBit(violators);
+                Objection objection = new Objection(example, candidates, it -> (example.masks[it] & q) != 0);
                 tests += candidates.length / 4;
                 hardest = hardest == null || objection.size < hardest.size ? objection : hardest;
             }

@@ -74,7 +74,7 @@ public final class RestoredLemmas {
         List<Term> cases = new ArrayList<>(formula.operands(Operator.OR));
         if (cases.get(cases.size() - 1) instanceof Bind all
                 && all.is(Binder.FOR_ALL)
-                && all.variables().stream().allMatch(it -> it.equals(ClauseGrammar.P) || it.equals(ClauseGrammar.Q))) {
+                && !all.variables().contains(CandidateClause.R)) {
             cases.set(cases.size() - 1, all.body());
         }
         return new CandidateLemma(

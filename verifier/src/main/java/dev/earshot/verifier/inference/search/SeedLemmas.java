@@ -44,11 +44,8 @@ final class SeedLemmas {
     List<CandidateLemma.AtPoint> basics() {
         if (basics == null) {
             examples.extendTo(1);
-            List<CandidateClause> single = IntStream.range(0, grammar.literals.size())
-                    .filter(i -> !grammar.literals.get(i).term().free().contains(ClauseGrammar.Q))
-                    .mapToObj(i -> new CandidateClause(null, i))
-                    .toList();
-            basics = new Houdini(grammar, induction, List.of(), supporter.plausible(single, rounds())).inductive();
+            basics = new Houdini(grammar, induction, List.of(), supporter.plausible(grammar.singles(), rounds()))
+                    .inductive();
         }
         return basics;
     }

@@ -1,0 +1,92 @@
+package dev.earshot.verifier.inference.clauses;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells the numbers that count processes from those that do not, such as ballots, so that only the first have thresholds. */
+final class CountingTerms {
+    /** A sum of several conditionals is taken apart into at most so many cases. */
+    private static final int MOST_CASES = 16;
+
+    /** The fields and mailbox operations that may hold a count. */
+    private final Set<Function> holders = new HashSet<>();
+
+    CountingTerms(RoundSystem system) {
+        for (int known = -1; known < holders.size(); ) {
+            known = holders.size();
+            for (RoundRelation round : system.rounds()) {
+                round.updates().stream()
+                        .filter(it -> counts(it.value(), new HashSet<>()))
+                        .forEach(it -> holders.addAll(List.of(it.function(), Tense.AFTER.of(it.function()))));
+                round.operators().stream()
+                        .filter(it -> it.function().result() == Sort.INT && counts(it.key(), new HashSet<>()))
+                        .forEach(it -> holders.add(it.function()));
+            }
+        }
+    }
+
+    private boolean counts(Term number, Set<Term> seen) {
+        if (number.sort() != Sort.INT || !seen.add(number)) {
+            return false;
+        }
+        if (number instanceof Apply apply && apply.symbol() instanceof Operator) {
+            return apply.arguments().stream().anyMatch(it -> counts(it, seen));
+        }
+        return isCount(number);
+    }
+
+    private boolean isCount(Term number) {
+        return number instanceof Bind
+                || (number instanceof Apply apply && apply.symbol() instanceof Function it && holders.contains(it));
+    }
+
+    /**
+     * What a side of a comparison may be, with the placeholder for each count. A conditional gives a case for each
+     * branch, as in {@code isFast ? 3 * n / 4 : n / 2}. A case that reads any other number is left out.
+     */
+    List<Term> cases(Term side, Term placeholder) {
+        if (PredicateMiner.isConstant(side) && !Rewriting.functions(side).contains(Vocabulary.PHASE)) {
+            return List.of(side);
+        }
+        if (isCount(side)) {
+            return List.of(placeholder);
+        }
+        if (side instanceof Apply choice && choice.is(Operator.ITE)) {
+            return limited(ConditionalBranches.outcomes(side).stream()
+                    .limit(MOST_CASES)
+                    .flatMap(it -> cases(it, placeholder).stream()));
+        }
+        if (side instanceof Apply product && product.is(Operator.MUL)) {
+            return limited(
+                    cases(product.argument(1), placeholder).stream().map(it -> Terms.mul(product.argument(0), it)));
+        }
+        if (!(side instanceof Apply sum && sum.is(Operator.ADD))) {
+            return List.of();
+        }
+        List<Term> sums = List.of(Terms.integer(0));
+        for (Term summand : sum.arguments()) {
+            List<Term> more = cases(summand, placeholder);
+            sums = limited(sums.stream().flatMap(one -> more.stream().map(other -> Terms.add(one, other))));
+        }
+        return sums;
+    }
+
+    private static List<Term> limited(Stream<Term> cases) {
+        return cases.distinct().limit(MOST_CASES).toList();
+    }
+}

@@ -1,0 +1,253 @@
+package dev.earshot.verifier.inference.clauses;
+
+import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
+import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
+import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The roles that the rounds give to the slots of a process p: values, the numbers that rank them, and conditions. */
+final class RoundHints {
+    /** The slots that carry inputs around, and the initial values of some. */
+    final List<Slot> values = new ArrayList<>();
+
+    final List<Slot> inputs = new ArrayList<>();
+
+    /** The other integers. */
+    final List<Slot> numbers = new ArrayList<>();
+
+    /** The booleans that the author has declared, as opposed to those that say whether a part exists. */
+    final List<Slot> flags = new ArrayList<>();
+
+    /** What p has stored under the key q. */
+    final List<Slot> copies = new ArrayList<>();
+
+    /** What the code tests of the state of p, and of its place in the group. */
+    final List<Test> conditions = new ArrayList<>();
+
+    final List<Test> leaders = new ArrayList<>();
+
+    /** What the code tests of the phase alone, as in a first ballot that needs no promises. */
+    final List<Test> times = new ArrayList<>();
+
+    /** The processes q among which may be counted: all, the honest ones, or a subgroup. */
+    final List<Test> ranges = new ArrayList<>(List.of(Test.ALWAYS));
+
+    private final ClauseGrammar grammar;
+    private final Set<Function> sent = new HashSet<>();
+    private final Set<Function> guards = new HashSet<>();
+
+    /** For each round, the fields that it assigns. */
+    private final List<Set<Function>> assigned = new ArrayList<>();
+
+    /** The fields that one round sends together, or assigns together, or that one assignment reads. */
+    private final List<Set<Function>> together = new ArrayList<>();
+
+    RoundHints(RoundSystem system, StateAccessPaths parts, ClauseGrammar grammar) {
+        this.grammar = grammar;
+        system.rounds().forEach(this::read);
+        parts.all().forEach(part -> guards.addAll(Rewriting.functions(part.guard())));
+        grammar.slots.fields(P).forEach(this::classify);
+        grammar.slots.entries(P).forEach(this::classify);
+        for (Term test : grammar.landmarks.tests) {
+            Set<Function> read = Rewriting.functions(test);
+            boolean isOfState = read.stream().anyMatch(it -> it.role() == Role.STATE);
+            if (isOfState && test.free().equals(Set.of(P)) && read.stream().noneMatch(this::holdsValues)) {
+                conditions.add(Test.of(test));
+            } else if (!isOfState && test.free().equals(Set.of(Q)) && read.contains(Function.POSITION)) {
+                ranges.addAll(List.of(Test.of(test), Test.of(test).not()));
+            } else if (test.free().isEmpty() && read.contains(Vocabulary.PHASE)) {
+                times.addAll(List.of(Test.of(test), Test.of(test).not()));
+            }
+        }
+        if (system.speaksOf(Vocabulary.ALIVE)) {
+            ranges.add(Test.of(Terms.apply(Vocabulary.ALIVE, Q)));
+        }
+        grammar.landmarks.quantities.stream()
+                .filter(it -> it.sort() == Sort.PID && it.free().isEmpty())
+                .forEach(it -> leaders.add(Test.of(Terms.eq(P, it))));
+    }
+
+    private void read(RoundRelation round) {
+        Set<Function> sending = new HashSet<>(Rewriting.functions(round.sends()));
+        round.message().map(term -> {
+            sending.addAll(Rewriting.functions(term));
+            return term;
+        });
+        sent.addAll(sending);
+        Set<Function> written = new HashSet<>();
+        for (Layout.Update update : round.updates()) {
+            if (!update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments())))) {
+                written.add(update.function());
+                Set<Function> read = new HashSet<>(Rewriting.functions(update.value()));
+                read.remove(update.function());
+                together.add(read);
+            }
+        }
+        assigned.add(written);
+        together.addAll(List.of(sending, written));
+    }
+
+    private void classify(Slot slot) {
+        Term term = slot.term();
+        boolean isNow = slot.part().tense() == Tense.NOW;
+        // what holds at every key holds at one that a field gives
+        if (slot.keys().stream().anyMatch(ClauseGrammar::readsState)
+                || (slot.isValue() && slot.isLast())
+                || grammar.landmarks.neverSet.contains(slot.function())) {
+            return;
+        }
+        if (slot.keys().stream().anyMatch(key -> key.free().contains(Q))) {
+            if (isNow && !slot.isKey()) {
+                copies.add(slot);
+            }
+            return;
+        }
+        if (isNow
+                && term.sort() == Sort.BOOL
+                && !guards.contains(slot.function())
+                && !slot.part().isMembership()) {
+            flags.add(slot);
+        }
+        if (slot.isValue()) {
+            (isNow ? values : inputs).add(slot);
+        } else if (!isNow) {
+            return;
+        } else if (term.sort() == Sort.BOOL) {
+            conditions.add(Test.of(term));
+        } else if (term.sort() instanceof Sort.Enumeration sort) {
+            sort.constants().forEach(it -> conditions.add(Test.of(Terms.eq(term, Terms.constant(sort, it)))));
+        } else if (term.sort() == Sort.INT) {
+            number(slot);
+        }
+    }
+
+    private void number(Slot slot) {
+        numbers.add(slot);
+        if (slot.isKey()) {
+            conditions.add(Test.of(StateSlots.anyKey(slot)).ofQ());
+        } else if (isSent(slot)) {
+            // no code tests a key that is only compared with others, but a proof asks whether it is of this phase
+            for (int offset = 0; offset < 2; offset++) {
+                conditions.add(Test.of(Terms.eq(slot.term(), Terms.add(Vocabulary.phase(), Terms.integer(offset)))));
+            }
+        }
+        if (!slot.isKey() && grammar.start(slot).isPresent()) {
+            conditions.add(hasMoved(slot));
+        }
+    }
+
+    /** That the number of p exists, and is past its initial value. A ballot is so once p has voted. */
+    Test hasMoved(Slot number) {
+        return grammar.start(number)
+                .map(start -> Test.of(Terms.lt(start, number.term())))
+                .orElse(Test.present(number));
+    }
+
+    boolean isSent(Slot slot) {
+        return sent.contains(slot.function());
+    }
+
+    boolean isSent(Test test) {
+        return !Collections.disjoint(Rewriting.functions(test.term()), sent);
+    }
+
+    private boolean holdsValues(Function function) {
+        return function.result() instanceof Sort.Values || grammar.landmarks.carried.contains(function);
+    }
+
+    /** The conditions under which the slot may mean something, from the weakest on. */
+    List<Test> conditionsOf(Slot value) {
+        List<Test> related = new ArrayList<>(List.of(value.isKey() ? Test.present(value) : Test.ALWAYS));
+        if (!value.isKey()) {
+            conditions.stream()
+                    // that another value exists says nothing of this one
+                    .filter(test ->
+                            values.stream().noneMatch(it -> Test.present(it).equals(test)))
+                    .filter(test -> Rewriting.functions(test.term()).stream()
+                            .anyMatch(it -> it.role() == Role.STATE && meet(it, value.function())))
+                    .forEach(related::add);
+            related.addAll(prefixes(value));
+        }
+        return related;
+    }
+
+    /** That the index of an element is below a field, such as the length of what is committed. */
+    private List<Test> prefixes(Slot element) {
+        return element.keys().stream()
+                .filter(key -> key instanceof Var && key.sort() == Sort.INT)
+                .flatMap(index -> numbers.stream()
+                        .filter(it -> it.keys().isEmpty() && !it.part().isLength())
+                        .flatMap(it -> Stream.of(Terms.lt(index, it.term()), Terms.le(index, it.term()))))
+                .map(Test::of)
+                .toList();
+    }
+
+    /** The numbers by which messages with the value may be chosen. */
+    List<Slot> ranksOf(Slot value) {
+        return numbers.stream()
+                .filter(it -> isSent(it) && meet(it.function(), value.function()) && isBeside(it, value))
+                .toList();
+    }
+
+    /** The numbers that some round assigns with the value, as it does the ballot of a vote. */
+    List<Slot> ballotsOf(Slot value) {
+        return numbers.stream()
+                .filter(it -> !it.part().isLength() && isBeside(it, value))
+                .filter(it ->
+                        assigned.stream().anyMatch(all -> all.containsAll(List.of(it.function(), value.function()))))
+                .toList();
+    }
+
+    /** Whether the rounds that assign the one are those that assign the other. */
+    boolean areAssignedAlike(Slot one, Slot other) {
+        return assigned.stream().allMatch(it -> it.contains(one.function()) == it.contains(other.function()));
+    }
+
+    /** Whether the number is in the same entry as the value, or is for all entries. */
+    private static boolean isBeside(Slot number, Slot value) {
+        return number.keys().isEmpty() || number.keys().equals(value.keys());
+    }
+
+    private boolean meet(Function one, Function other) {
+        return together.stream().anyMatch(it -> it.contains(one) && it.contains(other));
+    }
+
+    /** The numbers of the thresholds in guards. Small groups may not tell two apart, so those on the tested fields come first. */
+    List<Integer> thresholds(Test member) {
+        Set<Function> tested = Rewriting.functions(member.term());
+        Predicate<Function> isTested = it -> holdsValues(it)
+                ? tested.stream().anyMatch(this::holdsValues)
+                : it.role() == Role.STATE && tested.contains(it);
+        return grammar.landmarks.ofSenders.entrySet().stream()
+                .sorted(Comparator.comparing(guard -> guard.getValue().stream().noneMatch(isTested)))
+                .map(guard -> grammar.thresholds.indexOf(guard.getKey()))
+                .toList();
+    }
+
+    /** A guard with a threshold says that so many senders, or honest senders, passed the test. */
+    List<Count> quorums(ConjectureList list, Test member) {
+        return thresholds(member).stream()
+                .flatMap(threshold -> ranges.stream().map(range -> list.quorum(threshold, range, member)))
+                .toList();
+    }
+}

@@ -1,0 +1,269 @@
+package dev.earshot.verifier.inference.clauses;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The conjectures about votes. A vote is a value with a number, its ballot: two fields, two components of a record, or
+ * an entry of a map from ballots.
+ *
+ * <p>For example, a round that sends {@code (x, ts)} and takes the message with the largest {@code ts} suggests that
+ * equal timestamps go with equal values. With a guard {@code 2 * size > n}, it also suggests the lock: if p holds another
+ * x than q decided, more than n/2 processes have a larger timestamp than p.
+ */
+final class VoteConjectures {
+    private final RoundHints hints;
+    private final StateAccessPaths parts;
+    private final ConjectureList list;
+
+    VoteConjectures(RoundHints hints, StateAccessPaths parts, ConjectureList list) {
+        this.hints = hints;
+        this.parts = parts;
+        this.list = list;
+    }
+
+    /** That q has a later vote than p. */
+    private static Test later(Slot ballot) {
+        return Test.of(ballot.isKey() ? StateSlots.largerKey(ballot) : Terms.lt(ballot.term(), ballot.ofQ()));
+    }
+
+    /** That q has a vote with the ballot of p. */
+    private static Test asRecent(Slot ballot) {
+        return ballot.isKey() ? Test.present(ballot).ofQ() : Test.same(ballot, ballot);
+    }
+
+    /** The premise without which a slot that is a key is no slot of p; any other brings its own guard. */
+    private static Test inUse(Slot slot) {
+        return slot.isKey() ? Test.present(slot) : Test.ALWAYS;
+    }
+
+    private void quorums(List<Test> premises, Test member) {
+        hints.quorums(list, member).forEach(quorum -> list.implies(premises, quorum));
+    }
+
+    private static List<Test> with(List<Test> premises, Test... more) {
+        return Stream.concat(premises.stream(), Stream.of(more)).toList();
+    }
+
+    /** No choice by the largest ballot can take another value than the one that q holds. */
+    void locks(Slot value, Test condition, Slot chosen, Slot ballot) {
+        Test later = later(ballot);
+        List<Test> differs =
+                List.of(condition.ofQ(), inUse(chosen), Test.same(chosen, value).not());
+        quorums(differs, later);
+        List<Test> settled = List.of(condition.ofQ(), Test.present(value).ofQ());
+        // a sender without a value has a ballot too, which must not win either
+        for (Term exists : parts.guard(chosen.term()).operands(Operator.AND)) {
+            hints.conditions.stream().filter(it -> it.term().equals(exists)).forEach(holds -> {
+                List<Test> lacks = with(settled, holds.not());
+                quorums(lacks, later);
+                for (int threshold : hints.thresholds(later)) {
+                    list.implies(
+                            lacks,
+                            new Count.Quorum(
+                                    threshold,
+                                    list.surely(later),
+                                    list.surely(asRecent(ballot)),
+                                    list.surely(holds.ofQ())));
+                }
+                hints.conditionsOf(chosen).forEach(its -> list.implies(with(settled, its), holds));
+                list.implies(List.of(holds.not(), holds.ofQ()), later);
+            });
+        }
+        if (ballot.keys().size() < chosen.keys().size()) {
+            // one ballot is for a whole log, and the log of p may end before the entry
+            List<Integer> has = List.of(list.surely(Test.same(chosen, value)));
+            for (int threshold : hints.thresholds(later)) {
+                list.add(settled, has, List.of(list.quorum(threshold, Test.ALWAYS, later)));
+                list.add(settled, has, List.of(ahead(threshold, value, chosen, ballot)));
+            }
+        }
+        waysToDecide(value, condition, chosen, ballot, differs);
+    }
+
+    private Count ahead(int threshold, Slot value, Slot chosen, Slot ballot) {
+        return new Count.Ahead(
+                threshold,
+                list.surely(later(ballot)),
+                list.surely(asRecent(ballot)),
+                list.surely(Test.held(value, chosen)));
+    }
+
+    /**
+     * A ballot without a coordinator has several values, so a decision in it takes a larger quorum. The lock is then one
+     * of two, each with its threshold, and the usual one holds of the other ballots.
+     */
+    private void waysToDecide(Slot value, Test condition, Slot chosen, Slot ballot, List<Test> differs) {
+        Test later = later(ballot);
+        Test voted = hints.hasMoved(ballot);
+        List<Integer> thresholds = hints.thresholds(later);
+        for (int fast : thresholds) {
+            list.implies(differs, ahead(fast, value, chosen, ballot));
+            for (int classic : thresholds) {
+                if (classic == fast) {
+                    continue;
+                }
+                list.add(
+                        differs,
+                        List.of(),
+                        List.of(list.quorum(classic, Test.ALWAYS, later), ahead(fast, value, chosen, ballot)));
+                // the fast vote may be in a field of its own
+                for (Slot first : sentLike(value)) {
+                    hints.ranges.forEach(range -> list.add(
+                            List.of(condition, Test.present(value)),
+                            List.of(),
+                            List.of(
+                                    list.quorum(classic, range, voted.ofQ()),
+                                    list.quorum(fast, range, Test.held(value, first)))));
+                }
+            }
+        }
+        for (Test kind : thresholds.size() > 1 ? hints.conditions : List.<Test>of()) {
+            Set<Function> read = Rewriting.functions(kind.term());
+            if (read.contains(ballot.function()) && !read.contains(Vocabulary.PHASE)) {
+                quorums(with(differs, kind), later);
+                quorums(with(differs, kind.not()), later);
+            }
+        }
+    }
+
+    private List<Slot> sentLike(Slot value) {
+        return hints.values.stream()
+                .filter(it ->
+                        hints.isSent(it) && it.term().sort().equals(value.term().sort()))
+                .toList();
+    }
+
+    /** What holds of a vote, whether or not anybody has decided. */
+    void ballots(Slot value) {
+        for (Slot rank : hints.ranksOf(value)) {
+            list.implies(List.of(Test.same(rank, rank)), Test.same(value, value));
+        }
+        for (Slot ballot : hints.ballotsOf(value)) {
+            Test voted = hints.hasMoved(ballot);
+            // a ballot that tells whether there is a vote is tested in place of the value
+            list.implies(List.of(voted), Test.present(value));
+            list.implies(List.of(Test.present(value)), voted);
+            oneValue(value, ballot);
+            promises(value, ballot);
+            if (hints.isSent(value)) {
+                shared(value, ballot);
+            }
+        }
+    }
+
+    private void oneValue(Slot value, Slot ballot) {
+        Test voted = hints.hasMoved(ballot);
+        if (value.isKey() && ballot.isKey()) {
+            list.implies(
+                    List.of(voted), Test.of(StateSlots.conflict(ballot, value)).not());
+        }
+        for (Slot other : hints.values) {
+            if (other.term().sort().equals(value.term().sort())) {
+                for (Slot its : hints.ballotsOf(other)) {
+                    list.implies(List.of(voted, inUse(its).ofQ(), Test.same(ballot, its)), Test.same(value, other));
+                }
+            }
+        }
+    }
+
+    /** A quorum has promised the ballot of a vote. If a later vote differs, a quorum has left that ballot without voting. */
+    private void promises(Slot value, Slot ballot) {
+        Test voted = hints.hasMoved(ballot);
+        for (Slot promised : hints.numbers) {
+            if (promised.equals(ballot) || promised.isKey() || promised.part().isLength()) {
+                continue;
+            }
+            quorums(List.of(voted), Test.of(Terms.le(ballot.term(), promised.ofQ())));
+            int beyond = list.surely(Test.of(Terms.lt(ballot.term(), promised.ofQ())));
+            int abstains = list.ifPresent(asRecent(ballot).not());
+            for (int threshold : hints.thresholds(later(ballot))) {
+                list.implies(
+                        with(overruled(value, ballot), voted),
+                        new Count.Quorum(threshold, Count.Quorum.NONE, beyond, abstains));
+            }
+        }
+    }
+
+    /** That q has a vote for another value than p, in the same ballot or a later one. */
+    private static List<Test> overruled(Slot value, Slot ballot) {
+        return ballot.isKey()
+                ? List.of(Test.of(StateSlots.overruled(ballot, value)))
+                : List.of(
+                        Test.of(Terms.le(ballot.term(), ballot.ofQ())),
+                        Test.same(value, value).not());
+    }
+
+    /** A vote that a quorum shares may be decided at any time, so it is locked already. */
+    private void shared(Slot value, Slot ballot) {
+        Test voted = hints.hasMoved(ballot);
+        Test agrees = Test.held(value, value);
+        for (int threshold : hints.thresholds(agrees)) {
+            for (Test range : hints.ranges) {
+                Count unshared = noQuorum(threshold, range, asRecent(ballot), agrees);
+                list.implies(with(overruled(value, ballot), voted), unshared);
+                list.implies(List.of(Test.present(value), later(ballot), agrees.not()), unshared);
+                // so is a first vote that is kept in a field of its own
+                for (Slot first : sentLike(value)) {
+                    Test holds = Test.held(first, first);
+                    list.implies(
+                            List.of(
+                                    inUse(first),
+                                    voted.ofQ(),
+                                    Test.same(first, value).not()),
+                            noQuorum(threshold, range, holds, holds));
+                }
+            }
+        }
+    }
+
+    private Count noQuorum(int threshold, Test range, Test one, Test other) {
+        return new Count.NoQuorum(
+                threshold,
+                list.ifPresent((range.equals(Test.ALWAYS) ? one : range).not()),
+                list.ifPresent(one.not()),
+                list.ifPresent(other.not()));
+    }
+
+    /** A vote for yes or no is locked by the outcome: at each key, or at some key if any one is enough for that outcome. */
+    void flagLocks(Slot flag) {
+        for (Slot ballot : hints.ballotsOf(flag)) {
+            if (!hints.isSent(flag) || !hints.isSent(ballot) || !hints.areAssignedAlike(flag, ballot)) {
+                continue;
+            }
+            for (Slot outcome : hints.flags) {
+                for (Test condition :
+                        List.of(Test.of(outcome.term()), Test.of(outcome.term()).not())) {
+                    flagLock(condition, Test.of(flag.term()), ballot);
+                    flagLock(condition, Test.of(flag.term()).not(), ballot);
+                }
+            }
+        }
+    }
+
+    private void flagLock(Test condition, Test vote, Slot ballot) {
+        Test voted = hints.hasMoved(ballot).ofQ();
+        Test later = later(ballot);
+        quorums(List.of(condition.ofQ(), vote.not()), later);
+        quorums(List.of(condition, list.commonKey(ballot).orElse(Test.ALWAYS)), voted);
+        if (list.commonKey(ballot).isPresent()) {
+            for (int threshold : hints.thresholds(later)) {
+                list.implies(
+                        List.of(condition),
+                        new Count.LockAtSomeKey(
+                                threshold,
+                                list.surely(voted),
+                                list.ifPresent(later.ofQ()),
+                                list.ifPresent(vote.ofQ())));
+            }
+        }
+    }
+}
