@@ -108,6 +108,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.smt..",
                     "dev.earshot.verifier.reduction.encoding",
+                    "dev.earshot.verifier.reduction.instances",
                     "dev.earshot.verifier.reduction.lemmas",
                     "dev.earshot.verifier.reduction.normal",
                     "dev.earshot.verifier.reduction",

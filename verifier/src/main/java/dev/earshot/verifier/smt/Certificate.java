@@ -3,6 +3,7 @@ package dev.earshot.verifier.smt;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a proof consists of: the leaves that the solver refuted, each with how it was asked. Together they are enough;
@@ -10,7 +11,12 @@ import java.util.List;
  */
 public final class Certificate {
     /** One leaf that was proved. */
-    record Step(Leaf leaf, Guidance guidance, long units) {}
+    record Step(Leaf leaf, Guidance guidance, long units, Optional<InstanceSolver.Refutation> refutation) {
+        /** One that patterns proved, whose instances are found again when they are asked for. */
+        Step(Leaf leaf, Guidance guidance, long units) {
+            this(leaf, guidance, units, Optional.empty());
+        }
+    }
 
     private final List<Step> steps;
 

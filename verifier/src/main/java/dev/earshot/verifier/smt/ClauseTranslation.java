@@ -130,7 +130,8 @@ final class ClauseTranslation {
         return known;
     }
 
-    private Expr<?> expression(Term term) {
+    /** A term without binders. */
+    Expr<?> expression(Term term) {
         Expr<?> known = expressions.get(term);
         if (known == null) {
             if (term instanceof Literal literal) {
@@ -171,7 +172,8 @@ final class ClauseTranslation {
         };
     }
 
-    private BoolExpr truth(Term term) {
+    /** A formula without binders. */
+    BoolExpr truth(Term term) {
         return (BoolExpr) expression(term);
     }
 

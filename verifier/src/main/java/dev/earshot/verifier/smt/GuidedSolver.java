@@ -46,6 +46,11 @@ final class GuidedSolver {
         this.z3 = z3;
     }
 
+    /** The solver on the same Z3 whose instances models choose. */
+    InstanceSolver byModels() {
+        return new InstanceSolver(z3);
+    }
+
     /** Whether the clauses of the leaf are unsatisfiable, that is, whether the leaf is proved. */
     Check check(Leaf leaf, Guidance guidance, long units) {
         if (z3.isCancelled()) {

@@ -5,12 +5,16 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import dev.earshot.verifier.reduction.instances.Instance;
+import dev.earshot.verifier.reduction.instances.Scheme;
 import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.script.ClauseInstance;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.script.SmtLibWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -38,6 +42,13 @@ public record ProofEvidence(List<Script> parts, List<ClauseDerivation> derivatio
         List<Script> parts = new ArrayList<>();
         List<ClauseDerivation> derivations = new ArrayList<>();
         for (Certificate.Step step : certificate.steps()) {
+            if (step.refutation().isPresent()) {
+                ProofEvidence ofInstances =
+                        ofInstances(prover, step, step.refutation().get(), change);
+                parts.addAll(ofInstances.parts());
+                derivations.addAll(ofInstances.derivations());
+                continue;
+            }
             DerivationTrail trail = new DerivationTrail();
             List<Clause> clauses = Clauses.of(step.leaf(), step.guidance().encoding(), trail).stream()
                     .map(change)
@@ -60,6 +71,19 @@ public record ProofEvidence(List<Script> parts, List<ClauseDerivation> derivatio
             derivations.addAll(ClauseDerivation.of(step.leaf(), trail, used));
         }
         return new ProofEvidence(List.copyOf(parts), List.copyOf(derivations));
+    }
+
+    private static ProofEvidence ofInstances(
+            Prover prover, Certificate.Step step, InstanceSolver.Refutation refutation, UnaryOperator<Clause> change) {
+        Map<Scheme, Clause> used = new LinkedHashMap<>();
+        List<ClauseInstance> instances = new ArrayList<>();
+        for (Instance instance : prover.guided().byModels().needed(refutation, step.units())) {
+            Clause clause = used.computeIfAbsent(instance.scheme(), it -> change.apply(it.clause()));
+            instances.add(new ClauseInstance(clause, instance.values()));
+        }
+        Script script = SmtLibWriter.ground(GuidedSolver.title(step.leaf()), List.copyOf(used.values()), instances);
+        return new ProofEvidence(
+                List.of(script), ClauseDerivation.of(refutation.search().deriver(), used));
     }
 
     /** All that must be unsatisfiable, each once: the parts, then the ground steps. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -13,6 +14,7 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.reduction.normal.EquationOrientation;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
@@ -286,6 +288,9 @@ public final class ProofSearch {
 
         boolean proves(Sequent flat) {
             try {
+                if (strategy.encoding().has(EncodingFeature.BY_MODELS)) {
+                    return isProvedByModels(new Leaf(List.of(), flat));
+                }
                 Sequent sequent = Splitting.prepared(
                         forms.computeIfAbsent(
                                 Map.entry(flat, strategy.form()),
@@ -299,6 +304,23 @@ public final class ProofSearch {
                 failure = new Failure(new Leaf(List.of(), flat), "it leads to an integer beyond those of long", false);
                 return false;
             }
+        }
+
+        private boolean isProvedByModels(Leaf whole) {
+            if (whole.sequent().goal().formula().equals(Literal.TRUE)) {
+                return true;
+            }
+            InstanceSolver.Result result = guided.byModels().refute(whole.sequent(), guidance.seed(), cap);
+            spend(result.check().effort());
+            if (result.refutation().isEmpty()) {
+                failure = new Failure(
+                        whole, result.check().reason(), result.check().exhausted());
+                return false;
+            }
+            Step step = new Step(whole, guidance, budget.perCheck(), result.refutation());
+            finders.put(step, strategy);
+            steps.add(step);
+            return true;
         }
 
         private boolean all(List<Task> parts) {

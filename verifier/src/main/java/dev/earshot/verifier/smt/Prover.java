@@ -376,7 +376,9 @@ public final class Prover {
     public Set<String> core(Certificate certificate) {
         Set<String> labels = new LinkedHashSet<>();
         for (Certificate.Step step : certificate.steps()) {
-            labels.addAll(guided.core(step.leaf(), step.guidance(), step.units()));
+            labels.addAll(step.refutation()
+                    .map(InstanceSolver.Refutation::core)
+                    .orElseGet(() -> guided.core(step.leaf(), step.guidance(), step.units())));
         }
         return labels;
     }

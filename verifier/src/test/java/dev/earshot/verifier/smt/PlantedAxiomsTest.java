@@ -76,6 +76,7 @@ class PlantedAxiomsTest {
     private static final List<ClauseEncoding> ENCODINGS = Stream.concat(
                     ProofStrategy.TABLE.stream().map(ProofStrategy::encoding),
                     Stream.of(Tier.values()).map(ProofStrategy::preset))
+            .filter(it -> !it.has(EncodingFeature.BY_MODELS))
             .distinct()
             .toList();
 

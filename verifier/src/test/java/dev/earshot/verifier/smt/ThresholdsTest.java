@@ -66,6 +66,37 @@ class ThresholdsTest {
         }
     }
 
+    @Tag("medium")
+    @Test
+    void instances_that_models_choose_prove_no_bound_that_is_wrong_by_one() {
+        assertSharpByModels(0, 10);
+    }
+
+    @Tag("heavy")
+    @Test
+    void nor_do_they_on_more_seeds() {
+        assertSharpByModels(100, 200);
+    }
+
+    private void assertSharpByModels(long first, int seeds) {
+        int proved = 0;
+        for (long seed = first; seed < first + seeds; seed++) {
+            RandomThresholdRound drawn = new RandomThresholdRound(seed);
+            assertThat(isProvedByModels(drawn.wrong()))
+                    .as("seed %d: %s", seed, drawn.wrong())
+                    .isFalse();
+            proved += isProvedByModels(drawn.weaker()) ? 1 : 0;
+        }
+        assertThat(proved).isGreaterThan(seeds / 2);
+    }
+
+    private boolean isProvedByModels(Sequent sequent) {
+        return guided.byModels()
+                .refute(new Flattening(sequent).plain(), 0, UNITS)
+                .refutation()
+                .isPresent();
+    }
+
     @Tag("heavy")
     @ParameterizedTest
     @EnumSource

@@ -39,6 +39,8 @@ public enum EncodingFeature {
     DOUBLE_COUNTING,
     /** With {@link #FEW_INSTANCES}: omits that a set may shrink in a round, and that two small ones leave somebody out. */
     LARGE_SETS,
+    /** The sequent is not split, and models of its ground instances choose further ones. No other feature applies. */
+    BY_MODELS,
     /** Patterns of several terms match at once. Z3 puts them off otherwise, and misses long chains. */
     MULTI_PATTERNS
 }

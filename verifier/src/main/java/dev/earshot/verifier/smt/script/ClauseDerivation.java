@@ -8,7 +8,11 @@ import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.derivation.ClauseDeriver;
 import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import dev.earshot.verifier.reduction.instances.Scheme;
+import dev.earshot.verifier.reduction.instances.SchemeDeriver;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,16 +52,28 @@ public sealed interface ClauseDerivation {
         try {
             Kernel kernel = new Kernel(leaf.premises());
             ClauseDeriver deriver = new ClauseDeriver(kernel, trail);
-            return clauses.stream().map(clause -> of(kernel, deriver, clause)).toList();
+            return clauses.stream()
+                    .map(clause -> of(clause, () -> kernel.certify(deriver.derive(clause.matrix()), clause.matrix())))
+                    .toList();
         } catch (SideConditionException | ArithmeticException e) {
             return clauses.stream().map(clause -> failed(clause, e)).toList();
         }
     }
 
-    private static ClauseDerivation of(Kernel kernel, ClauseDeriver deriver, Clause clause) {
+    /** One for each scheme of a refutation by instances, with the clause that stands for it. */
+    @SuppressWarnings("exports")
+    static List<ClauseDerivation> of(SchemeDeriver deriver, Map<Scheme, Clause> clauses) {
+        return clauses.entrySet().stream()
+                .map(it -> of(
+                        it.getValue(),
+                        () -> deriver.steps(it.getKey(), it.getValue().matrix())))
+                .toList();
+    }
+
+    private static ClauseDerivation of(Clause clause, Supplier<List<Term>> derivation) {
         try {
             String title = "a ground step in the derivation of: " + clause.origin();
-            List<Term> steps = kernel.certify(deriver.derive(clause.matrix()), clause.matrix());
+            List<Term> steps = derivation.get();
             return new Steps(
                     clause.origin(),
                     steps.stream().map(step -> SmtLibWriter.step(title, step)).toList());

@@ -41,6 +41,7 @@ public record ProofStrategy(
         int tenths) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<ProofStrategy> TABLE = List.of(
+            byModels(Stage.FIRST, 6).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
             new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER)
                     .normalised()
                     .with(EncodingFeature.LARGE_SETS),
@@ -126,6 +127,12 @@ public record ProofStrategy(
             case SPARSE -> ClauseEncoding.SPARSE;
             case SHALLOW -> ClauseEncoding.SHALLOW;
         };
+    }
+
+    private static ProofStrategy byModels(Stage stage, int tenths) {
+        return new ProofStrategy(stage, QUORUMS, Premises.ALL, CaseSplitting.BY_SOLVER)
+                .with(EncodingFeature.BY_MODELS)
+                .taking(tenths);
     }
 
     private ProofStrategy normalised() {

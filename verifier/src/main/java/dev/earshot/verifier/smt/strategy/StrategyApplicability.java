@@ -9,9 +9,12 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.lemmas.DoubleCountedRelation;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,6 +22,8 @@ import java.util.stream.Stream;
 public enum StrategyApplicability {
     /** All. */
     ANY,
+    /** Those with the heard-of sets of several rounds. */
+    SEVERAL_ROUNDS,
     /** Those with a count. */
     COUNTS,
     /** Those with a count whose condition counts again, or orders by a rank. */
@@ -33,6 +38,7 @@ public enum StrategyApplicability {
     boolean includes(Sequent sequent) {
         return switch (this) {
             case ANY -> true;
+            case SEVERAL_ROUNDS -> rounds(sequent) > 1;
             case COUNTS -> hasCount(sequent, any -> true);
             case NESTED_COUNTS -> hasCount(sequent, StrategyApplicability::isOfCountsOrRanks);
             case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
@@ -40,6 +46,24 @@ public enum StrategyApplicability {
                 !DoubleCountedRelation.in(formulas(sequent).toList()).isEmpty();
             case NEIGHBOURS -> !Splitting.byPositions(sequent).equals(sequent);
         };
+    }
+
+    /** Who is heard safely is defined by who is heard, and is no further round. */
+    private static int rounds(Sequent sequent) {
+        Set<Symbol> heard = new HashSet<>();
+        sequent.functions().stream().filter(it -> it.role() == Role.HEARD).forEach(heard::add);
+        for (Labelled hypothesis : sequent.hypotheses()) {
+            for (Term part : hypothesis.formula().operands(Operator.AND)) {
+                if (part instanceof Bind all
+                        && all.variables().size() == 2
+                        && all.body() instanceof Apply equation
+                        && equation.is(Operator.EQ)
+                        && equation.argument(0) instanceof Apply defined) {
+                    heard.remove(defined.symbol());
+                }
+            }
+        }
+        return heard.size();
     }
 
     private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {

@@ -1,0 +1,75 @@
+package dev.earshot.verifier.reduction.instances;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The work on one model, done in the order of its cost, and the instances that it finds lacking. */
+final class Agenda {
+    /** So many instances are worth a further call of the solver, unless all others cost much more. */
+    private static final int BATCH = 12;
+
+    /** By how much an instance may cost more than the cheapest of its batch. */
+    private static final int MUCH_MORE = 2;
+
+    /** The most instances in a batch. */
+    private static final int LARGEST_BATCH = 60;
+
+    private final List<Deque<Runnable>> byCost = new ArrayList<>();
+    private final Map<Instance, Integer> lacking = new LinkedHashMap<>();
+    private final long mostSteps;
+    private long steps;
+    private int cost;
+    private int cheapest = Costs.MOST;
+
+    Agenda(long mostSteps) {
+        this.mostSteps = mostSteps;
+        for (int i = 0; i <= Costs.MOST; i++) {
+            byCost.add(new ArrayDeque<>());
+        }
+    }
+
+    /** The cost of the work at hand. */
+    int cost() {
+        return cost;
+    }
+
+    long steps() {
+        return steps;
+    }
+
+    /** Counts a step, and tells whether it may still be taken. */
+    boolean step() {
+        return ++steps <= mostSteps;
+    }
+
+    /** Does the work when all that is cheaper is done. Nothing is cheaper than the work that led to it. */
+    void at(int least, Runnable work) {
+        if (step() && least <= Costs.MOST) {
+            byCost.get(Math.max(least, cost)).add(work);
+        }
+    }
+
+    void lacks(Instance instance) {
+        lacking.putIfAbsent(instance, cost);
+        cheapest = Math.min(cheapest, cost);
+    }
+
+    boolean lacksNothing() {
+        return lacking.isEmpty();
+    }
+
+    /** Works until enough instances are lacking, and returns them with their costs. */
+    Map<Instance, Integer> run() {
+        for (; cost <= Math.min(Costs.MOST, cheapest + MUCH_MORE) && lacking.size() < BATCH; cost++) {
+            Deque<Runnable> work = byCost.get(cost);
+            while (!work.isEmpty() && step() && lacking.size() < LARGEST_BATCH) {
+                work.poll().run();
+            }
+        }
+        return lacking;
+    }
+}

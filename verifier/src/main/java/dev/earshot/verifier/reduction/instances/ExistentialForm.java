@@ -1,0 +1,50 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Turns a sequent into premises that contradict each other exactly if it is valid, and have no universal quantifier. */
+final class ExistentialForm {
+    private ExistentialForm() {}
+
+    /** The conjuncts of the hypotheses, and last the negated goal. "All are" has become "none is not". */
+    static List<Labelled> premises(Sequent plain) {
+        UnaryOperator<Term> existential = Rewriting.rewriter(part -> part instanceof Bind all && all.is(Binder.FOR_ALL)
+                ? Terms.not(Terms.exists(all.variables(), Terms.not(all.body())))
+                : part);
+        List<Labelled> premises = new ArrayList<>();
+        for (Labelled hypothesis : plain.hypotheses()) {
+            Set<Term> parts = new LinkedHashSet<>();
+            conjuncts(hypothesis.formula(), parts);
+            parts.forEach(part -> premises.add(new Labelled(hypothesis.label(), existential.apply(part))));
+        }
+        Labelled goal = plain.goal();
+        premises.add(new Labelled("not " + goal.label(), Terms.not(existential.apply(goal.formula()))));
+        return premises;
+    }
+
+    private static void conjuncts(Term formula, Set<Term> into) {
+        for (Term part : formula.operands(Operator.AND)) {
+            if (part instanceof Bind all
+                    && all.is(Binder.FOR_ALL)
+                    && all.body() instanceof Apply body
+                    && body.is(Operator.AND)) {
+                body.arguments().forEach(each -> conjuncts(Terms.forAll(all.variables(), each), into));
+            } else {
+                into.add(part);
+            }
+        }
+    }
+}

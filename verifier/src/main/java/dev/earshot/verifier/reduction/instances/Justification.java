@@ -1,0 +1,393 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the reasons why one model satisfies the premises, and finds the instances that these reasons lack.
+ *
+ * <p>A disjunction needs only one reason, and a case distinction only the case taken. A name or a defined function among
+ * the reasons must have the value that its meaning gives it. The terms among the reasons are the <em>individuals</em> at
+ * which universal formulas are tested.
+ */
+final class Justification {
+    /** Which changes of an integer would take a reason away. */
+    private enum Bound {
+        MUST_NOT_SHRINK,
+        MUST_NOT_GROW,
+        BOTH;
+
+        Bound opposite() {
+            return this == BOTH ? this : this == MUST_NOT_GROW ? MUST_NOT_SHRINK : MUST_NOT_GROW;
+        }
+    }
+
+    private record Reason(Term ground, Bound bound, long slack) {}
+
+    /** The body of the binder must have the wanted value for all values of the variables that are not bound yet. */
+    private record Universal(NamedBinder named, Scheme scheme, long wanted, Binding binding, Ancestry ancestry) {}
+
+    /** The individuals of one kind, and what must hold of each. */
+    private static final class Domain {
+        final Map<Long, Term> members = new LinkedHashMap<>();
+        final List<Universal> universals = new ArrayList<>();
+    }
+
+    private final Problem problem;
+    private final GroundInstances instances;
+    private final Valuation valuation;
+    private final Agenda agenda;
+    private final Overlaps overlaps;
+    private final Topics topics;
+    private final Set<Reason> followed = new HashSet<>();
+    private final Set<Term> reached = new HashSet<>();
+    private final Set<Term> quantified = new HashSet<>();
+    private final Set<Long> counted = new HashSet<>();
+    private final Map<Object, Domain> domains = new HashMap<>();
+    private final boolean hasValueVariables;
+
+    Justification(Problem problem, GroundInstances instances, Valuation valuation, Agenda agenda) {
+        this.problem = problem;
+        this.instances = instances;
+        this.valuation = valuation;
+        this.agenda = agenda;
+        this.topics = new Topics(problem, valuation, agenda);
+        this.overlaps = new Overlaps(problem, instances, valuation, agenda, this);
+        this.hasValueVariables = problem.names.all().stream()
+                .anyMatch(named -> named.variables().stream().anyMatch(it -> it.sort() != Sort.PID));
+    }
+
+    /** The processes that are individuals so far. */
+    Collection<Term> processes() {
+        return domain(Sort.PID).members.values();
+    }
+
+    /** The mailbox that the ground application looks into; null if there is none. */
+    @Nullable
+    Cell mailbox(Apply use) {
+        return topics.mailbox(use, Binding.NONE);
+    }
+
+    /** Justifies the value of a formula, which must not be open. */
+    void follow(Term formula, Binding binding) {
+        follow(formula, binding, Bound.BOTH, 0);
+    }
+
+    /** Justifies the instance if the solver has it, and tells whether it has. */
+    boolean followIfKnown(Instance instance) {
+        Term formula = instances.formula(instance);
+        if (formula != null) {
+            follow(formula, Binding.NONE);
+        }
+        return formula != null;
+    }
+
+    /** The side of a count has n members, so every process must be one. */
+    void everybody(Schemes.Side side, Apply count) {
+        require(new Universal(
+                side.count(),
+                problem.schemes.everybody(side),
+                side.isInside() ? 1 : 0,
+                Binding.of(side.count(), count),
+                instances.ancestry(count)));
+    }
+
+    /** @param slack by how much an integer may change against its bound */
+    private void follow(Term term, Binding binding, Bound bound, long slack) {
+        if (term instanceof Var variable) {
+            Term ground = binding.of(variable);
+            if (ground != null) {
+                follow(ground, Binding.NONE, bound, slack);
+            }
+        } else if (term instanceof Apply apply
+                && agenda.step()
+                && (!apply.free().isEmpty() || followed.add(new Reason(apply, bound, slack)))) {
+            if (apply.symbol() instanceof Operator operator) {
+                operation(operator, apply, binding, bound, slack);
+            } else {
+                application(apply, binding, bound, slack);
+            }
+        }
+    }
+
+    private void operation(Operator operator, Apply apply, Binding binding, Bound bound, long slack) {
+        Term first = apply.argument(0);
+        switch (operator) {
+            case NOT -> follow(first, binding);
+            case AND, OR -> junction(apply, operator == Operator.OR ? 1 : 0, binding);
+            case ITE -> {
+                follow(first, binding);
+                follow(apply.argument(valuation.of(first, binding) == 1 ? 1 : 2), binding, bound, slack);
+            }
+            case EQ, LT, LE -> comparison(apply, binding);
+            case ADD -> apply.arguments().forEach(summand -> follow(summand, binding, bound, slack));
+            case MUL, DIV -> {
+                long factor = ((Literal) first).value();
+                follow(apply.argument(1), binding, factor < 0 ? bound.opposite() : bound, slack / Math.abs(factor));
+            }
+        }
+    }
+
+    private void junction(Apply junction, long deciding, Binding binding) {
+        Term simplest = null;
+        int least = Integer.MAX_VALUE;
+        for (Term part : junction.arguments()) {
+            if (least > 0 && valuation.of(part, binding) == deciding) {
+                int intricacy = followed.contains(new Reason(part, Bound.BOTH, 0)) ? 0 : problem.intricacy(part);
+                simplest = intricacy < least ? part : simplest;
+                least = Math.min(least, intricacy);
+            }
+        }
+        (simplest == null ? junction.arguments() : List.of(simplest)).forEach(part -> follow(part, binding));
+    }
+
+    /** A threshold asks no more of a count than to be reached, whatever the count is in the model. */
+    private void comparison(Apply comparison, Binding binding) {
+        Term left = comparison.argument(0);
+        Term right = comparison.argument(1);
+        long difference = left.sort() == Sort.INT ? valuation.of(right, binding) - valuation.of(left, binding) : 0;
+        if (left.sort() != Sort.INT || (comparison.is(Operator.EQ) && difference == 0)) {
+            follow(left, binding);
+            follow(right, binding);
+            return;
+        }
+        boolean isLeftSmaller = difference > 0 || (difference == 0 && comparison.is(Operator.LE));
+        boolean isStrict = comparison.is(Operator.EQ) || comparison.is(Operator.LT) == isLeftSmaller;
+        long slack = (Math.abs(difference) - (isStrict ? 1 : 0))
+                / Math.max(1, counts(left, binding) + counts(right, binding));
+        Bound ofLeft = isLeftSmaller ? Bound.MUST_NOT_GROW : Bound.MUST_NOT_SHRINK;
+        follow(left, binding, ofLeft, slack);
+        follow(right, binding, ofLeft.opposite(), slack);
+    }
+
+    /** How many counts the integer adds up in this model. */
+    private int counts(Term term, Binding binding) {
+        Term bound = term instanceof Var variable ? binding.of(variable) : term;
+        if (!(bound instanceof Apply apply) || !agenda.step()) {
+            return 0;
+        }
+        if (apply.symbol() instanceof Function) {
+            return problem.names.of(apply.symbol()) == null ? 0 : 1;
+        }
+        if (apply.is(Operator.ITE)) {
+            return counts(apply.argument(valuation.of(apply.argument(0), binding) == 1 ? 1 : 2), binding);
+        }
+        int sum = 0;
+        for (Term argument : apply.arguments()) {
+            sum += counts(argument, binding);
+        }
+        return sum;
+    }
+
+    private void application(Apply use, Binding binding, Bound bound, long slack) {
+        NamedBinder named = problem.names.of(use.symbol());
+        boolean isGround = use.free().isEmpty();
+        Apply ground = isGround && named == null ? use : valuation.representative(use, binding);
+        // the instances of an existential formula tell which of its arguments matter
+        if (named == null || named.isCount() || !use.equals(ground)) {
+            use.arguments().forEach(argument -> follow(argument, binding));
+        }
+        if (ground == null) {
+            return;
+        }
+        topics.raise(ground);
+        if (named == null) {
+            reach(ground);
+        } else if (named.isCount()) {
+            long size = valuation.of(ground);
+            ground.arguments().stream()
+                    .filter(it -> it.sort() != Sort.PID && it.sort() != Sort.BOOL)
+                    .forEach(it -> counted.add(valuation.of(it)));
+            if (bound != Bound.MUST_NOT_GROW) {
+                overlaps.atLeast(new Schemes.Side(named, true), ground, size - slack);
+            }
+            if (bound != Bound.MUST_NOT_SHRINK) {
+                overlaps.atLeast(new Schemes.Side(named, false), ground, valuation.of(Terms.n()) - size - slack);
+            }
+        } else if (quantified.add(ground)) {
+            existential(named, ground);
+        }
+    }
+
+    private void reach(Apply use) {
+        if (!reached.add(use)) {
+            return;
+        }
+        Ancestry ancestry = instances.ancestry(use);
+        if (use.sort() == Sort.PID) {
+            agenda.at(ancestry.cost(), () -> admit(Sort.PID, use));
+        } else if (hasValueVariables && use.sort() != Sort.BOOL) {
+            agenda.at(ancestry.cost(), () -> admit(kindOf(use), use));
+        }
+        admitArguments(use);
+        for (Definitions.Definition definition : problem.definitions.of(use.symbol())) {
+            Binding binding = Binding.of(definition.some(), definition.denied());
+            @Nullable Term[] values = definition.values(use);
+            for (int i = 0; i < values.length; i++) {
+                binding = binding.with(i, values[i]);
+            }
+            Scheme scheme = problem.schemes.example(definition.some());
+            if (binding.firstUnbound() >= 0) {
+                Universal rest = new Universal(definition.some(), scheme, 0, binding, ancestry);
+                agenda.at(ancestry.cost(), () -> test(rest));
+            } else {
+                Instance instance = new Instance(scheme, binding.terms());
+                agenda.at(ancestry.cost(), () -> {
+                    if (!followIfKnown(instance)) {
+                        agenda.lacks(instance);
+                    }
+                });
+            }
+        }
+    }
+
+    private Object kindOf(Apply use) {
+        NamedBinder some = problem.schemes.witnessedBy(use.symbol());
+        return some == null
+                ? problem.kinds().ofResult(use.symbol())
+                : problem.kinds().ofVariable(some, problem.schemes.variableOf(use.symbol()));
+    }
+
+    /** Keys such as 0 or {@code k + 1} are individuals too. */
+    private void admitArguments(Apply use) {
+        for (int i = 0; hasValueVariables && i < use.arity(); i++) {
+            Term argument = use.argument(i);
+            if (argument.sort() != Sort.PID && argument.sort() != Sort.BOOL) {
+                Object kind = problem.kinds().ofArgument(use.symbol(), i);
+                agenda.at(instances.ancestry(argument).cost(), () -> admit(kind, argument));
+            }
+        }
+    }
+
+    private void need(Instance instance) {
+        if (!followIfKnown(instance)) {
+            lack(instance, 0);
+        }
+    }
+
+    /** Asks for the instance, unless much cheaper ones are lacking too. */
+    void lack(Instance instance, int surcharge) {
+        int cost = agenda.cost() + surcharge + Costs.ofRepeating(instances.uses(instance.scheme()));
+        agenda.at(cost, () -> agenda.lacks(instance));
+    }
+
+    private void existential(NamedBinder some, Apply atom) {
+        Ancestry ancestry = instances.ancestry(atom);
+        Binding binding = Binding.of(some, atom);
+        if (valuation.of(atom) == 0) {
+            admitArguments(atom);
+            require(new Universal(some, problem.schemes.example(some), 0, binding, ancestry));
+            return;
+        }
+        Instance witness = new Instance(problem.schemes.witness(some), atom.arguments());
+        int weight = instances.weightOfWitness(some);
+        agenda.at(ancestry.cost() + weight + Math.min(weight, 1), () -> {
+            if (!followIfKnown(witness) && !hasExample(some, binding)) {
+                lack(witness, mailbox(atom) != null ? Costs.GUARD : 0);
+            }
+        });
+    }
+
+    /** Whether an individual satisfies the body already. That is then justified. */
+    private boolean hasExample(NamedBinder some, Binding binding) {
+        if (some.variables().size() == 1 && some.variables().get(0).sort() == Sort.PID) {
+            for (Term process : processes()) {
+                if (valuation.of(some.body(), binding.with(0, process)) == 1) {
+                    follow(some.body(), binding.with(0, process));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private Domain domain(Object kind) {
+        return domains.computeIfAbsent(kind, any -> new Domain());
+    }
+
+    private void admit(Object kind, Term individual) {
+        Domain domain = domain(kind);
+        if (domain.members.putIfAbsent(valuation.of(individual), individual) == null) {
+            domain.universals.forEach(universal -> bind(universal, individual));
+        }
+    }
+
+    /** Tests the universal formula at each individual for its next variable, also at those that come later. */
+    private void require(Universal universal) {
+        int index = universal.binding().firstUnbound();
+        Sort sort = universal.named().variables().get(index).sort();
+        Object kind = sort == Sort.PID ? sort : problem.kinds().ofVariable(universal.named(), index);
+        Domain domain = domain(kind);
+        domain.universals.add(universal);
+        domain.members.values().forEach(individual -> bind(universal, individual));
+        if (domain.universals.size() == 1) {
+            agenda.at(agenda.cost() + Costs.UNMENTIONED, () -> {
+                if (domain.members.isEmpty() && agenda.lacksNothing()) {
+                    admit(kind, instances.arbitrary(sort));
+                }
+            });
+        }
+    }
+
+    private void bind(Universal universal, Term individual) {
+        Ancestry ancestry = universal.ancestry().with(instances.ancestry(individual));
+        int cost = Math.max(agenda.cost(), ancestry.cost());
+        if (individual.sort() != Sort.PID) {
+            boolean isTally = problem.hasCount(universal.named());
+            cost += !isTally ? Costs.VALUE : Costs.TALLY;
+        }
+        agenda.at(cost, () -> {
+            NamedBinder named = universal.named();
+            int index = universal.binding().firstUnbound();
+            Binding binding = universal.binding().with(index, individual);
+            Runnable test = () -> test(new Universal(named, universal.scheme(), universal.wanted(), binding, ancestry));
+            List<Apply> subjects = problem.isCentral(named.name()) ? List.of() : problem.subjects(named, index);
+            if (subjects.isEmpty()) {
+                test.run();
+            } else {
+                topics.whenRaised(subjects, binding, binding.firstUnbound() < 0 ? Costs.HOP : 0, test);
+            }
+        });
+    }
+
+    /** Whether some count among the reasons is of each value at which the formula is tested. */
+    private boolean isCounted(Universal universal) {
+        return universal.named().variables().stream()
+                .map(universal.binding()::of)
+                .allMatch(it -> it == null || it.sort() == Sort.PID || counted.contains(valuation.of(it)));
+    }
+
+    private void test(Universal universal) {
+        Term body = universal.named().body();
+        Binding binding = universal.binding();
+        int misses = valuation.misses();
+        long value = valuation.of(body, binding);
+        int surcharge = value != Valuation.OPEN ? 0 : valuation.misses() > misses ? Costs.UNMENTIONED : Costs.OPEN;
+        if (value == universal.wanted()
+                || (value == Valuation.OPEN && valuation.achieves(body, universal.wanted(), binding))) {
+            follow(body, binding);
+        } else if (binding.firstUnbound() >= 0) {
+            require(universal);
+        } else {
+            if (value == Valuation.OPEN && problem.hasCount(universal.named()) && !isCounted(universal)) {
+                surcharge += Costs.UNMENTIONED;
+            }
+            agenda.at(agenda.cost() + surcharge, () -> need(new Instance(universal.scheme(), binding.terms())));
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the sets that must meet in one model, given the sizes that its reasons need. An upper bound on a count is a lower
+ * bound on the other side, so every argument about thresholds is an {@linkplain Schemes#overlap overlap} of large sets.
+ */
+final class Overlaps {
+    private static final int MOST_SETS = 4;
+
+    /**
+     * A side of a ground count, which needs at least so many members.
+     *
+     * @param mailbox the one whose messages are counted, if any
+     */
+    private record LargeSet(
+            Schemes.Side side,
+            Apply count,
+            long size,
+            int cost,
+            @Nullable Cell mailbox) {}
+
+    private final Problem problem;
+    private final GroundInstances instances;
+    private final Valuation valuation;
+    private final Agenda agenda;
+    private final Justification justification;
+    private final long n;
+    private final List<LargeSet> sets = new ArrayList<>();
+    private final Map<List<Object>, LargeSet> largest = new HashMap<>();
+
+    private final Set<Cell> full = new HashSet<>();
+
+    Overlaps(
+            Problem problem,
+            GroundInstances instances,
+            Valuation valuation,
+            Agenda agenda,
+            Justification justification) {
+        this.problem = problem;
+        this.instances = instances;
+        this.valuation = valuation;
+        this.agenda = agenda;
+        this.justification = justification;
+        this.n = valuation.of(Terms.n());
+    }
+
+    /** A reason needs so many processes on this side of the count. */
+    void atLeast(Schemes.Side side, Apply count, long size) {
+        List<Object> key = List.of(count, side.isInside());
+        LargeSet known = largest.get(key);
+        if (size <= (known == null ? 0 : known.size())) {
+            return;
+        }
+        int cost = Math.max(agenda.cost(), instances.ancestry(count).cost());
+        LargeSet set = new LargeSet(side, count, size, cost, justification.mailbox(count));
+        largest.put(key, set);
+        if (size >= n) {
+            if (side.isInside() && set.mailbox() != null) {
+                full.add(set.mailbox());
+            }
+            justification.everybody(side, count);
+            return;
+        }
+        int earlier = sets.size();
+        sets.add(set);
+        for (int many = 1; many <= MOST_SETS; many++) {
+            int more = many - 1;
+            agenda.at(cost + Costs.ofOverlap(many), () -> combine(List.of(set), earlier, more));
+        }
+    }
+
+    /** Considers the chosen sets together with so many more of those before an index. */
+    private void combine(List<LargeSet> chosen, int before, int more) {
+        if (more == 0) {
+            consider(chosen);
+            return;
+        }
+        for (int i = 0; i < before && agenda.step(); i++) {
+            LargeSet next = sets.get(i);
+            if (chosen.stream().noneMatch(it -> it.count().equals(next.count()))) {
+                List<LargeSet> longer = new ArrayList<>(chosen);
+                longer.add(next);
+                combine(longer, i, more - 1);
+            }
+        }
+    }
+
+    private void consider(List<LargeSet> chosen) {
+        long total = 0;
+        long smallest = n;
+        for (LargeSet set : chosen) {
+            total += set.size();
+            smallest = Math.min(smallest, set.size());
+        }
+        int depth = (int) ((total + n - 1) / n);
+        // an overlap that fewer sets have already is theirs to show
+        if (total - smallest <= (depth - 1) * n) {
+            int surcharge = Costs.ofOverlap(chosen.size()) + (chosen.size() == 1 ? 0 : 1);
+            agenda.at(cost(chosen, Ancestry.NONE) + surcharge, () -> meet(chosen, List.of(), depth));
+        }
+        long gap = depth * n - total;
+        if (chosen.size() <= 2 && gap <= 2 - chosen.size() && depth == 1 && !isEvasive(chosen)) {
+            agenda.at(cost(chosen, Ancestry.NONE) + Costs.ofOverlap(4), () -> withPoints(chosen, (int) gap + 1));
+        }
+    }
+
+    /** Sets that just fail to meet do meet if so many known processes are in none of them. */
+    private void withPoints(List<LargeSet> chosen, int points) {
+        List<Term> outside = new ArrayList<>();
+        for (Term process : justification.processes()) {
+            if (chosen.stream().noneMatch(set -> membership(set, process) == 1)
+                    && chosen.stream().anyMatch(set -> membership(set, process) == 0)) {
+                List<List<Term>> tuples = points == 1
+                        ? List.of(List.of(process))
+                        : outside.stream().map(it -> List.of(it, process)).toList();
+                for (List<Term> tuple : tuples) {
+                    Ancestry ancestry = tuple.stream().map(instances::ancestry).reduce(Ancestry.NONE, Ancestry::with);
+                    agenda.at(cost(chosen, ancestry) + Costs.ofOverlap(4), () -> meet(chosen, tuple, 2));
+                }
+                outside.add(process);
+            }
+        }
+    }
+
+    private int cost(List<LargeSet> chosen, Ancestry more) {
+        Ancestry all = more;
+        int cost = 0;
+        for (LargeSet set : chosen) {
+            all = all.with(instances.ancestry(set.count()));
+            cost = Math.max(cost, set.cost());
+        }
+        return Math.max(cost, all.cost());
+    }
+
+    /** Whether a process can be outside one of the mailboxes just by not being heard, which contradicts nothing. */
+    private boolean isEvasive(List<LargeSet> chosen) {
+        for (LargeSet set : chosen) {
+            Cell mailbox = set.mailbox();
+            if (mailbox != null
+                    && !set.side().isInside()
+                    && !problem.isConstrained(mailbox.function())
+                    && !full.contains(mailbox)
+                    && chosen.stream().noneMatch(it -> it.side().isInside() && Objects.equals(mailbox, it.mailbox()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void meet(List<LargeSet> chosen, List<Term> points, int depth) {
+        if (isEvasive(chosen)) {
+            return;
+        }
+        List<LargeSet> ordered = new ArrayList<>(chosen);
+        ordered.sort(Comparator.comparingInt(set -> instances.number(set.count())));
+        List<Term> values = new ArrayList<>();
+        ordered.forEach(set -> values.addAll(set.count().arguments()));
+        values.addAll(points);
+        List<Schemes.Side> sides = ordered.stream().map(LargeSet::side).toList();
+        Scheme known = problem.schemes.overlapIfMade(sides, points.size(), depth);
+        if ((known != null && justification.followIfKnown(new Instance(known, values)))
+                || (points.isEmpty() && hasExample(chosen, depth))) {
+            return;
+        }
+        long rounds = chosen.stream()
+                .map(LargeSet::mailbox)
+                .filter(Objects::nonNull)
+                .map(Cell::function)
+                .distinct()
+                .count();
+        int surcharge = rounds > 1 ? Costs.ROUNDS : chosen.size() == 1 && rounds == 0 ? Costs.SINGLE : 0;
+        int repeating = known == null ? 0 : Costs.ofRepeating(instances.uses(known));
+        agenda.at(
+                agenda.cost() + surcharge + repeating,
+                () -> agenda.lacks(new Instance(problem.schemes.overlap(sides, points.size(), depth), values)));
+    }
+
+    /** Whether an individual is in so many of the sets already. That is then justified. */
+    private boolean hasExample(List<LargeSet> chosen, int depth) {
+        for (Term process : justification.processes()) {
+            List<LargeSet> own =
+                    chosen.stream().filter(set -> membership(set, process) == 1).toList();
+            if (own.size() >= depth) {
+                own.forEach(set -> justification.follow(set.side().count().body(), at(set, process)));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long membership(LargeSet set, Term process) {
+        long value = valuation.of(set.side().count().body(), at(set, process));
+        return value == Valuation.OPEN || set.side().isInside() ? value : 1 - value;
+    }
+
+    private static Binding at(LargeSet set, Term process) {
+        return Binding.of(set.side().count(), set.count()).with(0, process);
+    }
+}

@@ -1,0 +1,241 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Symbol;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The premises of one refutation, with what is known of their symbols before the search begins. */
+final class Problem {
+    /** A function says that one of its arguments hears of somebody, or tests or counts only whom that argument hears. */
+    record Reception(Function heard, int receiver) {}
+
+    final BinderNames names;
+    final Schemes schemes;
+    final Definitions definitions;
+
+    /** With their binders; the negated goal is the last. */
+    final List<Labelled> premises;
+
+    /** The premises, and what is always true. */
+    final List<Instance> given = new ArrayList<>();
+
+    /** The formulas of those that a model must justify, which leaves out the definitions. The goal is the first. */
+    final List<Term> roots = new ArrayList<>();
+
+    /** The names in the goal and in definitions. */
+    private final Set<Function> central = new HashSet<>();
+
+    private final Map<Function, Boolean> counting = new HashMap<>();
+    private final Set<Function> constrained = new HashSet<>();
+    private final Map<Term, Integer> intricacies = new HashMap<>();
+    private final Map<Symbol, Reception> receptions = new HashMap<>();
+    private final Map<Function, Function> rounds = new HashMap<>();
+    private final Map<List<Object>, List<Apply>> subjects = new HashMap<>();
+    private @Nullable ValueKinds kinds;
+
+    Problem(Sequent plain) {
+        names = new BinderNames(plain.functions());
+        schemes = new Schemes(names);
+        premises = ExistentialForm.premises(plain);
+        premises.forEach(premise -> given.add(new Instance(schemes.premise(premise), List.of())));
+        List<Term> formulas = premises.stream().map(Labelled::formula).toList();
+        definitions = new Definitions(formulas.subList(0, formulas.size() - 1), names);
+        for (int i = 0; i < formulas.size(); i++) {
+            Term named = given.get(i).formula();
+            if (i == formulas.size() - 1) {
+                roots.add(0, named);
+
+                collect(named, central, true);
+            } else if (definitions.isDefining(formulas.get(i))) {
+                collect(named, central, true);
+            } else {
+                roots.add(named);
+                collect(named, constrained, false);
+            }
+        }
+        for (Function function : List.copyOf(constrained)) {
+            if (function.role() == Role.HEARD) {
+                definitions.of(function).forEach(it -> collect(it.denied(), constrained, false));
+            }
+        }
+        plain.functions().stream().filter(it -> it.role() == Role.HEARD).forEach(this::noteHeard);
+        names.all().forEach(this::noteReception);
+        given.add(new Instance(schemes.somebody(), List.of()));
+        for (Term end : prefixes(formulas)) {
+            Instance size = new Instance(schemes.prefix(end), List.of());
+            given.add(size);
+            roots.add(size.formula());
+        }
+    }
+
+    ValueKinds kinds() {
+        if (kinds == null) {
+            kinds = new ValueKinds(given.stream().map(Instance::formula).toList(), names);
+        }
+        return kinds;
+    }
+
+    /** Whose messages the function is about; null if it is about none. */
+    @Nullable
+    Reception reception(Symbol function) {
+        return receptions.get(function);
+    }
+
+    /** For who is heard safely, who is heard in that round; any other function itself. */
+    Function round(Function function) {
+        return rounds.getOrDefault(function, function);
+    }
+
+    /**
+     * The applications in the body that speak of the variable with this index, and of no later one. None if nothing tells
+     * when the body matters for that variable.
+     */
+    List<Apply> subjects(NamedBinder named, int index) {
+        return subjects.computeIfAbsent(List.of(named.name(), index), any -> {
+            Var variable = named.variables().get(index);
+            List<Var> later =
+                    named.variables().subList(index + 1, named.variables().size());
+            List<Apply> uses = new ArrayList<>();
+            Rewriting.visit(named.body(), part -> {
+                if (part instanceof Apply use
+                        && use.symbol() instanceof Function
+                        && use.free().contains(variable)
+                        && Collections.disjoint(use.free(), later)) {
+                    uses.add(use);
+                }
+            });
+            boolean isHidden = uses.stream()
+                    .anyMatch(use -> names.of(use.symbol()) != null
+                            && reception(use.symbol()) == null
+                            && use.arguments().contains(variable));
+            return isHidden ? List.of() : uses;
+        });
+    }
+
+    /** Whether the goal or a definition has the name, and not only other hypotheses. */
+    boolean isCentral(Function name) {
+        return central.contains(name);
+    }
+
+    /** Whether a count is directly in the body. */
+    boolean hasCount(NamedBinder named) {
+        return counting.computeIfAbsent(
+                named.name(),
+                any -> Rewriting.functions(named.body()).stream()
+                        .map(names::of)
+                        .anyMatch(it -> it != null && it.isCount()));
+    }
+
+    /** Whether a hypothesis that is no definition speaks of the function outside counts. */
+    boolean isConstrained(Symbol function) {
+        return constrained.contains(function);
+    }
+
+    /** Whether a model may give the function any value at arguments that no instance mentions. */
+    boolean isFree(Function function) {
+        return switch (function.role()) {
+            case STATE, STATE_PRIMED, INITIAL, HEARD, ENVIRONMENT -> !definitions.hasEquation(function);
+            default -> false;
+        };
+    }
+
+    /** A measure of how much it takes to justify the value of a term: 0 if it has neither names nor defined functions. */
+    int intricacy(Term term) {
+        if (!(term instanceof Apply apply)) {
+            return 0;
+        }
+        Integer known = intricacies.get(term);
+        if (known == null) {
+            int sum = names.of(apply.symbol()) != null
+                    ? 3
+                    : definitions.of(apply.symbol()).isEmpty() ? 0 : 2;
+            for (Term argument : apply.arguments()) {
+                sum = Math.min(sum + intricacy(argument), Short.MAX_VALUE);
+            }
+            known = sum;
+            intricacies.put(term, known);
+        }
+        return known;
+    }
+
+    private void noteHeard(Function heard) {
+        if (heard.parameters().equals(List.of(Sort.PID, Sort.PID))) {
+            receptions.put(heard, new Reception(heard, 0));
+        }
+        for (Definitions.Definition definition : definitions.of(heard)) {
+            Rewriting.functions(definition.some().body()).stream()
+                    .filter(it -> it.role() == Role.HEARD && !it.equals(heard))
+                    .forEach(it -> rounds.put(heard, it));
+        }
+    }
+
+    private void noteReception(NamedBinder named) {
+        for (Term part : named.body().operands(Operator.AND)) {
+            if (part instanceof Apply use
+                    && use.symbol() instanceof Function heard
+                    && heard.role() == Role.HEARD
+                    && use.arity() == 2
+                    && named.parameters().contains(use.argument(0))
+                    && named.variables().contains(use.argument(1))) {
+                receptions.putIfAbsent(
+                        named.name(), new Reception(heard, named.parameters().indexOf(use.argument(0))));
+            }
+        }
+    }
+
+    private void collect(Term term, Set<Function> into, boolean entersCounts) {
+        for (Function function : Rewriting.functions(term)) {
+            NamedBinder named = names.of(function);
+            if (into.add(function) && named != null && (entersCounts || !named.isCount())) {
+                collect(named.body(), into, entersCounts);
+            }
+        }
+    }
+
+    /** Each k for which a count tests whether a position is below k, as for the liars or for a subgroup. */
+    private static Set<Term> prefixes(List<Term> formulas) {
+        Set<Term> ends = new LinkedHashSet<>();
+        Rewriting.visit(Terms.and(formulas), part -> {
+            if (part instanceof Bind count && count.is(Binder.COUNT)) {
+                Term position = Terms.apply(Function.POSITION, count.variable());
+                Rewriting.visit(count.body(), test -> end(test, position).ifPresent(ends::add));
+            }
+        });
+        return ends;
+    }
+
+    private static Optional<Term> end(Term test, Term position) {
+        if (!(test instanceof Apply order && (order.is(Operator.LE) || order.is(Operator.LT)))
+                || order.arguments().stream()
+                        .noneMatch(side -> side.operands(Operator.ADD).contains(position))) {
+            return Optional.empty();
+        }
+        Term slack = Terms.sub(
+                Terms.sub(order.argument(1), order.argument(0)), Terms.integer(order.is(Operator.LT) ? 1 : 0));
+        return Stream.of(Terms.add(slack, position, Terms.integer(1)), Terms.sub(position, slack))
+                .filter(it -> it.free().isEmpty())
+                .findFirst();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.kernel.DerivedFact;
+import dev.earshot.verifier.reduction.Clause;
+import java.util.List;
+
+/** A clause whose instances a refutation may use, with the facts from which it follows without quantifiers. */
+public final class Scheme {
+    /** Applies the kernel's rules for one scheme. */
+    interface Rules {
+        List<DerivedFact> apply(SchemeDeriver deriver);
+    }
+
+    private final Clause clause;
+    private final Rules rules;
+
+    /** @param subject the term for which instances are made */
+    Scheme(String origin, List<Var> variables, Term matrix, Term subject, Rules rules) {
+        this.clause =
+                new Clause(origin, variables, matrix, variables.isEmpty() ? List.of() : List.of(List.of(subject)));
+        this.rules = rules;
+    }
+
+    /** The clause. Its pattern is not matched, since models choose the instances. */
+    public Clause clause() {
+        return clause;
+    }
+
+    Rules rules() {
+        return rules;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.kernel.DerivedFact;
+import dev.earshot.verifier.kernel.Kernel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Derives the schemes of one refutation in one kernel. A false scheme gets a satisfiable ground step. */
+public final class SchemeDeriver {
+    private final Kernel kernel;
+    private final BinderNames names;
+    private final Map<Function, DerivedFact> definitions = new HashMap<>();
+
+    SchemeDeriver(Kernel kernel, BinderNames names) {
+        this.kernel = kernel;
+        this.names = names;
+    }
+
+    /**
+     * The ground steps on which it depends that the formula follows by the scheme's rules. Call it once for a scheme.
+     *
+     * @throws dev.earshot.verifier.kernel.SideConditionException if the kernel refuses a step
+     */
+    public List<Term> steps(Scheme scheme, Term formula) {
+        return kernel.certify(kernel.ground(formula, scheme.rules().apply(this)), formula);
+    }
+
+    Kernel kernel() {
+        return kernel;
+    }
+
+    /** The fact, and that each of its outermost binders equals its name. */
+    List<DerivedFact> withNames(DerivedFact fact, Term formula) {
+        List<DerivedFact> facts = new ArrayList<>(List.of(fact));
+        namesIn(formula, facts, new HashSet<>());
+        return facts;
+    }
+
+    /** What the name means, and the names in its body, with these terms for its parameters and variables. */
+    List<DerivedFact> meaning(NamedBinder named, List<? extends Term> scope) {
+        Map<Var, Term> values = Instance.substitution(named.scope(), scope);
+        return withNames(definition(named), Rewriting.instantiate(named.binder(), named.variables())).stream()
+                .map(fact -> kernel.substitute(fact, values))
+                .toList();
+    }
+
+    /** A process that no scheme speaks of, for an application of the rule Count. */
+    Term exception(List<Var> parameters) {
+        return Terms.apply(names.fresh("exception", parameters, Sort.PID, Role.SKOLEM), List.<Term>copyOf(parameters));
+    }
+
+    private DerivedFact definition(NamedBinder named) {
+        return definitions.computeIfAbsent(named.name(), any -> kernel.define(named.head(), named.binder()));
+    }
+
+    private void namesIn(Term term, List<DerivedFact> facts, Set<Term> seen) {
+        if (!seen.add(term)) {
+            return;
+        }
+        if (term instanceof Bind binder) {
+            BinderNames.Use use = names.use(binder);
+            facts.add(kernel.substitute(
+                    definition(use.named()), Instance.substitution(use.named().parameters(), use.arguments())));
+            use.arguments().forEach(argument -> namesIn(argument, facts, seen));
+        } else if (term instanceof Apply apply) {
+            apply.arguments().forEach(argument -> namesIn(argument, facts, seen));
+        }
+    }
+}

@@ -1,0 +1,271 @@
+package dev.earshot.verifier.reduction.instances;
+
+import static dev.earshot.verifier.formula.Terms.add;
+import static dev.earshot.verifier.formula.Terms.and;
+import static dev.earshot.verifier.formula.Terms.apply;
+import static dev.earshot.verifier.formula.Terms.eq;
+import static dev.earshot.verifier.formula.Terms.implies;
+import static dev.earshot.verifier.formula.Terms.integer;
+import static dev.earshot.verifier.formula.Terms.le;
+import static dev.earshot.verifier.formula.Terms.lt;
+import static dev.earshot.verifier.formula.Terms.mul;
+import static dev.earshot.verifier.formula.Terms.n;
+import static dev.earshot.verifier.formula.Terms.not;
+import static dev.earshot.verifier.formula.Terms.or;
+import static dev.earshot.verifier.formula.Terms.sub;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Symbol;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.kernel.DerivedFact;
+import dev.earshot.verifier.kernel.RingPositionLemma;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a refutation by instances may assume. Each scheme is a premise, or is true in every structure once the names
+ * and witnesses have their meaning. The rest of this package only chooses among their instances.
+ */
+final class Schemes {
+    /** The processes that a count counts, or all the others. */
+    record Side(NamedBinder count, boolean isInside) {}
+
+    private record Key(String kind, List<?> of) {}
+
+    private final BinderNames names;
+    private final Map<Key, Scheme> made = new HashMap<>();
+    private final Map<Symbol, Integer> overlaps = new HashMap<>();
+    private final Map<Symbol, Integer> places = new HashMap<>();
+    private final Map<Symbol, NamedBinder> witnessed = new HashMap<>();
+
+    Schemes(BinderNames names) {
+        this.names = names;
+    }
+
+    /** A premise, with names for its binders. */
+    Scheme premise(Labelled premise) {
+        Term formula = premise.formula();
+        return closed(
+                premise.label(),
+                names.named(formula),
+                it -> it.withNames(it.kernel().premise(formula), formula));
+    }
+
+    /** There is a process. */
+    Scheme somebody() {
+        return closed("n", le(integer(1), n()), it -> {
+            Term anybody = it.exception(List.of());
+            return List.of(it.kernel().count(it.exception(List.of()), n(), -1, List.of(anybody)));
+        });
+    }
+
+    /** An existential formula holds if its body does. The variables are its parameters, and then its own. */
+    Scheme example(NamedBinder some) {
+        return once("example", List.of(some.name()), () -> {
+            Term matrix = or(some.head(), not(some.body()));
+            return new Scheme("instance", some.scope(), matrix, some.head(), it -> {
+                List<DerivedFact> facts = new ArrayList<>(it.meaning(some, some.scope()));
+                facts.add(it.kernel().instance(some.binder(), some.variables()));
+                return facts;
+            });
+        });
+    }
+
+    /** An existential formula that holds has witnesses. The variables are its parameters. */
+    Scheme witness(NamedBinder some) {
+        return once("witness", List.of(some.name()), () -> {
+            List<Term> witnesses = new ArrayList<>();
+            for (Var variable : some.variables()) {
+                Function witness = names.fresh("witness", some.parameters(), variable.sort(), Role.SKOLEM);
+                witnessed.put(witness, some);
+                places.put(witness, witnesses.size());
+                witnesses.add(apply(witness, List.<Term>copyOf(some.parameters())));
+            }
+            List<Term> scope = joined(some.parameters(), witnesses);
+            return new Scheme("witness", some.parameters(), implies(some.head(), at(some, scope)), some.head(), it -> {
+                List<DerivedFact> facts = new ArrayList<>(it.meaning(some, scope));
+                facts.add(it.kernel().choose(some.binder(), witnesses));
+                return facts;
+            });
+        });
+    }
+
+    /** A count is from 0 to n. The variables are its parameters. */
+    Scheme bounds(NamedBinder count) {
+        return once("bounds", List.of(count.name()), () -> {
+            Term matrix = and(le(integer(0), count.head()), le(count.head(), n()));
+            return new Scheme("bounds of a count", count.parameters(), matrix, count.head(), it -> {
+                List<DerivedFact> facts = new ArrayList<>(it.meaning(count, count.scope()));
+                for (Term sum : List.of(count.binder(), sub(n(), count.binder()))) {
+                    facts.add(it.kernel().count(it.exception(count.parameters()), sum, 0, List.of()));
+                }
+                return facts;
+            });
+        });
+    }
+
+    /** A side with n members has every process. The variables are the count's parameters, and then the process. */
+    Scheme everybody(Side side) {
+        NamedBinder count = side.count();
+        return once("everybody", List.of(count.name(), side.isInside()), () -> {
+            Term matrix = or(lt(size(side, count.head()), n()), member(side, count.scope()));
+            return new Scheme("a full set", count.scope(), matrix, count.head(), it -> {
+                List<DerivedFact> facts = new ArrayList<>(it.meaning(count, count.scope()));
+                Term others = sub(n(), size(side, count.binder()));
+                facts.add(it.kernel()
+                        .count(it.exception(count.scope()), others, -1, List.<Term>copyOf(count.variables())));
+                return facts;
+            });
+        });
+    }
+
+    /**
+     * The pigeonhole principle: if some sets have more than {@code (depth - 1) * n} members in all, a process is in
+     * {@code depth} of them. So two majorities meet, and a set that is larger than another has a member outside it.
+     * The variables are the parameters of each count, and then the points.
+     *
+     * @param points how many sets of one process there are besides the sides
+     */
+    Scheme overlap(List<Side> sides, int points, int depth) {
+        return made.computeIfAbsent(key(sides, points, depth), any -> newOverlap(sides, points, depth));
+    }
+
+    /** That {@link #overlap}; null if it was never asked for. */
+    @Nullable
+    Scheme overlapIfMade(List<Side> sides, int points, int depth) {
+        return made.get(key(sides, points, depth));
+    }
+
+    private static Key key(List<Side> sides, int points, int depth) {
+        List<Object> of = new ArrayList<>(List.of(points, depth));
+        sides.forEach(side -> of.addAll(List.of(side.count().name(), side.isInside())));
+        return new Key("overlap", of);
+    }
+
+    private Scheme newOverlap(List<Side> sides, int points, int depth) {
+        List<List<Var>> parameters = sides.stream()
+                .map(side ->
+                        side.count().parameters().stream().map(Var::renewed).toList())
+                .toList();
+        List<Var> singles =
+                Stream.generate(() -> Var.fresh("p", Sort.PID)).limit(points).toList();
+        List<Var> variables = Stream.concat(parameters.stream().flatMap(List::stream), singles.stream())
+                .toList();
+        Function function = names.fresh("common", variables, Sort.PID, Role.SKOLEM);
+        overlaps.put(function, sides.size() + points);
+        Term common = apply(function, List.<Term>copyOf(variables));
+        Term total = integer(points);
+        List<Term> memberships = new ArrayList<>();
+        for (int i = 0; i < sides.size(); i++) {
+            Side side = sides.get(i);
+            total = add(total, size(side, apply(side.count().name(), List.<Term>copyOf(parameters.get(i)))));
+            memberships.add(member(side, joined(parameters.get(i), List.of(common))));
+        }
+        singles.forEach(point -> memberships.add(eq(common, point)));
+        Term matrix = or(le(total, mul(depth - 1, n())), atLeast(depth, memberships));
+        return new Scheme("large sets meet", variables, matrix, common, it -> {
+            List<DerivedFact> facts = new ArrayList<>();
+            Term room = mul(depth - 1, n());
+            for (int i = 0; i < sides.size(); i++) {
+                NamedBinder count = sides.get(i).count();
+                Map<Var, Term> renamed = Instance.substitution(count.parameters(), parameters.get(i));
+                room = sub(room, size(sides.get(i), Rewriting.substitute(count.binder(), renamed)));
+                facts.addAll(it.meaning(count, joined(parameters.get(i), List.of(common))));
+            }
+            facts.add(it.kernel().count(common, room, -1, List.<Term>copyOf(singles)));
+            return facts;
+        });
+    }
+
+    /** The position of a process is below n, and tells it from the others. The variable is the process. */
+    Scheme position() {
+        return once("position", List.of(), () -> {
+            Var p = Var.fresh("p", Sort.PID);
+            return ofRing(List.of(p), RingPositionLemma.position(p), apply(Function.POSITION, p));
+        });
+    }
+
+    /** Whose turn it is at a small number. The variable is that number. */
+    Scheme laps() {
+        return once("laps", List.of(), () -> {
+            Var i = Var.fresh("i", Sort.INT);
+            return ofRing(List.of(i), RingPositionLemma.laps(i), apply(Function.IN_TURN, i));
+        });
+    }
+
+    /** How many processes have a position below k, which has no variables. */
+    Scheme prefix(Term k) {
+        return ofRing(List.of(), RingPositionLemma.prefix(k), k);
+    }
+
+    /** The formula whose witness the symbol is; null if it is none. */
+    @Nullable
+    NamedBinder witnessedBy(Symbol symbol) {
+        return witnessed.get(symbol);
+    }
+
+    /** For which variable of its formula the witness stands. */
+    int variableOf(Symbol witness) {
+        return places.getOrDefault(witness, 0);
+    }
+
+    /** How many sets meet in what the symbol gives; 0 if it is not of an {@link #overlap}. */
+    int setsMeetingIn(Symbol symbol) {
+        return overlaps.getOrDefault(symbol, 0);
+    }
+
+    private Scheme ofRing(List<Var> variables, RingPositionLemma lemma, Term subject) {
+        return new Scheme(
+                "positions",
+                variables,
+                names.named(lemma.formula()),
+                subject,
+                it -> it.withNames(it.kernel().lemma(lemma), lemma.formula()));
+    }
+
+    private static Scheme closed(String origin, Term formula, Scheme.Rules rules) {
+        return new Scheme(origin, List.of(), formula, formula, rules);
+    }
+
+    private Scheme once(String kind, List<?> of, Supplier<Scheme> make) {
+        return made.computeIfAbsent(new Key(kind, of), any -> make.get());
+    }
+
+    private static Term size(Side side, Term count) {
+        return side.isInside() ? count : sub(n(), count);
+    }
+
+    private static Term member(Side side, List<? extends Term> scope) {
+        Term condition = at(side.count(), scope);
+        return side.isInside() ? condition : not(condition);
+    }
+
+    private static Term at(NamedBinder named, List<? extends Term> scope) {
+        return Rewriting.substitute(named.body(), Instance.substitution(named.scope(), scope));
+    }
+
+    private static Term atLeast(int least, List<Term> formulas) {
+        if (least <= 0 || least > formulas.size()) {
+            return Literal.of(least <= 0);
+        }
+        List<Term> rest = formulas.subList(1, formulas.size());
+        return or(and(formulas.get(0), atLeast(least - 1, rest)), atLeast(least, rest));
+    }
+
+    static List<Term> joined(List<? extends Term> first, List<? extends Term> second) {
+        List<Term> all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
+    }
+}

@@ -1,0 +1,206 @@
+package dev.earshot.verifier.smt;
+
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Context;
+import com.microsoft.z3.Native;
+import com.microsoft.z3.Params;
+import com.microsoft.z3.Solver;
+import com.microsoft.z3.Z3Object;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.reduction.instances.Instance;
+import dev.earshot.verifier.reduction.instances.InstanceSearch;
+import java.lang.ref.Reference;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Refutes the negation of a sequent by ground instances that its models choose. Z3 sees no quantifier. It never answers
+ * that the negation is satisfiable.
+ */
+@NullMarked
+final class InstanceSolver {
+    /** In small groups all thresholds coincide, and the models lack instances that no proof needs. */
+    private static final int LARGE_GROUP = 61;
+
+    private final Z3 z3;
+
+    /**
+     * Instances that contradict each other.
+     *
+     * @param core the labels of the premises that the solver used
+     */
+    record Refutation(InstanceSearch search, List<Instance> instances, Set<String> core) {}
+
+    /** What came of one attempt. It has a refutation exactly if the verdict is that the instances are unsatisfiable. */
+    record Result(Check check, Optional<Refutation> refutation) {}
+
+    InstanceSolver(Z3 z3) {
+        this.z3 = z3;
+    }
+
+    /** @param plain over plain sorts */
+    Result refute(Sequent plain, int seed, long units) {
+        Result cancelled = new Result(Z3.CANCELLED, Optional.empty());
+        return z3.isCancelled()
+                ? cancelled
+                : z3.unlessCancelled(cancelled, context -> new Attempt(context, plain, seed, units).run());
+    }
+
+    /** The instances of the refutation that its contradiction needs, as far as the solver tells within the units. */
+    List<Instance> needed(Refutation refutation, long units) {
+        return z3.in(context -> {
+            ClauseTranslation translation = new ClauseTranslation(context);
+            Solver solver = context.mkSimpleSolver();
+            Map<BoolExpr, Instance> marks = new LinkedHashMap<>();
+            for (Instance instance : refutation.instances()) {
+                BoolExpr mark = context.mkBoolConst("instance " + marks.size());
+                marks.put(mark, instance);
+                solver.assertAndTrack(translation.truth(instance.formula()), mark);
+            }
+            try {
+                if (z3.check(context, solver, context.mkParams(), units).verdict() == Check.Verdict.UNSATISFIABLE) {
+                    marks.keySet().retainAll(List.of(solver.getUnsatCore()));
+                }
+                return List.copyOf(marks.values());
+            } finally {
+                Reference.reachabilityFence(translation);
+            }
+        });
+    }
+
+    private final class Attempt {
+        private final Context context;
+        private final ClauseTranslation translation;
+        private final Solver solver;
+        private final Params params;
+        private final InstanceSearch search;
+        private final long units;
+        private final List<Instance> instances = new ArrayList<>();
+
+        /** By label, the proposition under which those premises are asserted. */
+        private final Map<String, BoolExpr> marks = new LinkedHashMap<>();
+
+        /** Z3 must free nothing at a moment that the garbage collector chooses; see {@link Logic}. */
+        private final List<Object> kept = new ArrayList<>();
+
+        private long solving;
+
+        Attempt(Context context, Sequent plain, int seed, long units) {
+            this.context = context;
+            this.translation = new ClauseTranslation(context);
+            this.solver = context.mkSimpleSolver();
+            this.params = context.mkParams();
+            this.search = new InstanceSearch(plain);
+            this.units = units;
+            params.add("auto_config", false);
+            params.add("random_seed", seed);
+            params.add("relevancy", 0);
+            params.add("arith.solver", 2);
+            params.add("phase_selection", 3);
+            solver.setParameters(params);
+        }
+
+        Result run() {
+            Map<Instance, Term> more = search.first();
+            for (Instance premise : search.premises()) {
+                BoolExpr mark = marks.computeIfAbsent(
+                        premise.scheme().clause().origin(), any -> context.mkBoolConst("premise " + marks.size()));
+                assertUnder(mark, premise.formula());
+                instances.add(premise);
+                more.remove(premise);
+            }
+            BoolExpr large = context.mkBoolConst("large group");
+            assertUnder(large, Terms.le(Terms.integer(LARGE_GROUP), Terms.n()));
+            List<BoolExpr> assumed = new ArrayList<>(marks.values());
+            assumed.add(large);
+            while (effort() < units) {
+                instances.addAll(more.keySet());
+                more.values().forEach(formula -> Z3.add(solver, translation.truth(formula)));
+                Check check = z3.check(context, solver, params, units - effort(), assumed.toArray(BoolExpr[]::new));
+                solving = Math.max(solving, check.effort());
+                if (check.verdict() == Check.Verdict.UNKNOWN) {
+                    return failure(
+                            check.exhausted() && Check.isExhaustion(check.reason())
+                                    ? Check.exhaustion(units)
+                                    : check.reason(),
+                            check.exhausted());
+                }
+                if (check.verdict() == Check.Verdict.SATISFIABLE) {
+                    more = lackedByModel();
+                    if (more.isEmpty() && effort() < units) {
+                        return failure("no further instances help", false);
+                    }
+                } else {
+                    List<BoolExpr> core = List.of(solver.getUnsatCore());
+                    if (!core.contains(large)) {
+                        return success(core);
+                    }
+                    assumed.remove(large);
+                    more = Map.of();
+                }
+            }
+            return failure(Check.exhaustion(units), true);
+        }
+
+        private void assertUnder(BoolExpr mark, Term formula) {
+            BoolExpr guarded = context.mkImplies(mark, translation.truth(formula));
+            kept.add(guarded);
+            Z3.add(solver, guarded);
+        }
+
+        /** Reads the model by native calls. The binding's objects cost several times as much, and are freed at random. */
+        private Map<Instance, Term> lackedByModel() {
+            long handle = context.nCtx();
+            long model = Native.solverGetModel(handle, Z3Object.arrayToNative(new Z3Object[] {solver})[0]);
+            Native.modelIncRef(handle, model);
+            try {
+                return search.next(term -> value(handle, model, term), units - effort());
+            } finally {
+                Native.modelDecRef(handle, model);
+            }
+        }
+
+        private long value(long handle, long model, Term term) {
+            Native.LongPtr value = new Native.LongPtr();
+            if (!Native.modelEval(handle, model, context.unwrapAST(translation.expression(term)), true, value)) {
+                return 0;
+            }
+            if (term.sort() == Sort.BOOL) {
+                return Native.getBoolValue(handle, value.value) > 0 ? 1 : 0;
+            }
+            if (term.sort() == Sort.PID) {
+                return Native.getAstId(handle, value.value);
+            }
+            Native.LongPtr number = new Native.LongPtr();
+            if (Native.getNumeralInt64(handle, value.value, number)) {
+                return number.value;
+            }
+            return Native.getNumeralString(handle, value.value).startsWith("-") ? Long.MIN_VALUE : Long.MAX_VALUE;
+        }
+
+        private long effort() {
+            return solving + search.effort();
+        }
+
+        private Result success(List<BoolExpr> core) {
+            Set<String> labels = new LinkedHashSet<>(marks.keySet());
+            labels.removeIf(label -> !core.contains(marks.get(label)));
+            return new Result(
+                    new Check(Check.Verdict.UNSATISFIABLE, effort(), "", false),
+                    Optional.of(new Refutation(search, List.copyOf(instances), labels)));
+        }
+
+        private Result failure(String reason, boolean isExhausted) {
+            return new Result(new Check(Check.Verdict.UNKNOWN, effort(), reason, isExhausted), Optional.empty());
+        }
+    }
+}
