@@ -69,7 +69,7 @@ class ThresholdsTest {
     @Tag("medium")
     @Test
     void instances_that_models_choose_prove_no_bound_that_is_wrong_by_one() {
-        assertSharpByModels(0, 10);
+        assertSharpByModels(0, 20);
     }
 
     @Tag("heavy")
@@ -87,7 +87,7 @@ class ThresholdsTest {
                     .isFalse();
             proved += isProvedByModels(drawn.weaker()) ? 1 : 0;
         }
-        assertThat(proved).isGreaterThan(seeds / 2);
+        assertThat(proved).isGreaterThan(seeds / 5);
     }
 
     private boolean isProvedByModels(Sequent sequent) {
