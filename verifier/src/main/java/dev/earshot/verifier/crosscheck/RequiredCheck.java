@@ -21,6 +21,9 @@ public enum RequiredCheck {
      */
     BOUNDED_CHECK(Target.PROOFS, subject -> new BoundedCrossCheck()),
 
+    /** Each obligation that was proved with earlier rounds says no more than its single rounds do, on random rounds. */
+    COMPOSITION(Target.PROOFS, subject -> new CompositionCrossCheck()),
+
     /** The proved claims hold when the real code is model checked in the smallest groups. */
     EXPLORATION(Target.PROOFS, subject -> new ExplorationCrossCheck()),
 

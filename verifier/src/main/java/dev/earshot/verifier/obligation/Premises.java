@@ -258,7 +258,7 @@ public final class Premises {
     }
 
     /** What is true of a good round besides the assumptions. */
-    List<Labelled> conditions(GoodRoundChain.Link link, int round) {
+    public List<Labelled> conditions(GoodRoundChain.Link link, int round) {
         List<Labelled> premises = new ArrayList<>();
         for (GuidedClaim condition : link.conditions()) {
             condition.at(round).ifPresent(at -> {

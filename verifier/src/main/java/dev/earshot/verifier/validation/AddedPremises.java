@@ -10,6 +10,7 @@ import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,7 +69,28 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
                         new Demand(obligation.round(), origin, sequent.goal().formula()));
             }
         }
+        premises.addAll(ofEarlierRounds(system, obligations, stated));
         return new AddedPremises(List.copyOf(premises), demands);
+    }
+
+    /** A composed obligation assumes what the earlier rounds do, also if no obligation is about their ends. */
+    private static List<Premise> ofEarlierRounds(
+            RoundSystem system, List<ProofObligation> obligations, Set<Labelled> stated) {
+        Premises known = new Premises(system);
+        List<Premise> premises = new ArrayList<>();
+        for (RoundRelation round : system.rounds()) {
+            int place = round.index();
+            if (obligations.stream().noneMatch(each -> each.round() == place && isAcrossRound(each))) {
+                known.stepping(place).stream()
+                        .filter(each -> !stated.contains(each))
+                        .forEach(each -> premises.add(new Premise(place, Stage.ROUND_END, List.of(), each)));
+            }
+        }
+        return premises;
+    }
+
+    private static boolean isAcrossRound(ProofObligation obligation) {
+        return obligation.kind() == Obligation.Kind.KEPT || obligation.kind() == Obligation.Kind.STEP;
     }
 
     private static Set<Labelled> stated(RoundSystem system, List<GoodRoundChain.Link> links) {

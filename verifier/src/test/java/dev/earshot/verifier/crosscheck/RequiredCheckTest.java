@@ -18,7 +18,11 @@ import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.PlantedMisreading;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.crosscheck.phases.PlantedCompositions;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedObligations;
+import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecision;
@@ -30,6 +34,7 @@ import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +114,7 @@ class RequiredCheckTest {
     // a verification without a fault, of which a test replaces one thing
     private Protocol<Listener> protocol = Protocol.of(Listener::new);
     private Reading reading = Reader.create().read(protocol);
-    private final ObligationContext<Listener> context = new ObligationContext<>(
+    private ObligationContext<Listener> context = new ObligationContext<>(
             protocol,
             reading.read().orElseThrow().model(),
             reading.orElseThrow().model(),
@@ -154,7 +159,7 @@ class RequiredCheckTest {
 
     /** The searches have refuted the false claim, which is no fault unless that is taken for proved. */
     private ProofsToCheck proofs() {
-        Trace run = Sampler.of(context.protocol, 2)
+        Trace run = Sampler.of(Protocol.of(Listener::new), 2)
                 .seed(1)
                 .runs(20)
                 .sample()
@@ -186,6 +191,10 @@ class RequiredCheckTest {
                 decisions = provisionalDecisions();
                 yield new Planted(() -> resultOf(row), "counts as proved, but its small groups were not searched");
             }
+            case COMPOSITION -> {
+                decisions = withSharedHeardOfSets();
+                yield new Planted(() -> resultOf(row), "is wrongly composed with the earlier rounds of its phase");
+            }
             case SIMPLIFICATION -> {
                 reading = withTrivialClaims(reading);
                 yield new Planted(() -> resultOf(row), "simplifying has changed what is said");
@@ -209,6 +218,27 @@ class RequiredCheckTest {
                 yield new Planted(() -> resultOf(row), "the second solver contradicts a proof");
             }
         };
+    }
+
+    /** The proof of a second good round, in which both rounds have the same heard-of sets. */
+    private ObligationDecisions withSharedHeardOfSets() {
+        Protocol<Listener> ending = Protocol.of(
+                Listener::new,
+                spec -> spec.termination("ends").then().then("few", g -> g.forAll(p -> p.heard <= g.n())));
+        RoundSystem system = Reader.create().read(ending).orElseThrow().model();
+        List<ProofObligation> all = Obligations.of(system);
+        ProofObligation last = all.get(all.size() - 1);
+        ComposedObligation right = new ComposedObligations(system).of(last).orElseThrow();
+        ComposedObligation wrong =
+                PlantedCompositions.renamed(right, right.phase().at(1, Vocabulary.HEARD), Vocabulary.HEARD);
+        ObligationDecision any =
+                provisionalDecisions().byObligation().values().iterator().next();
+        context =
+                new ObligationContext<>(ending, system, system, context.code, results, scheduler, setup(secondAnswer));
+        return new ObligationDecisions(Map.of(
+                last,
+                new ObligationDecision(
+                        any.report(), any.shown(), any.outcome(), false, any.smallGroups(), Optional.of(wrong))));
     }
 
     /** The quick proofs of the true invariant, as they are told before their small groups are searched. */
