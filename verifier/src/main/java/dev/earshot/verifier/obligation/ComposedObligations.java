@@ -64,6 +64,19 @@ public final class ComposedObligations {
                 .orElseGet(() -> single.alternatives().get(0));
     }
 
+    /** Any sequent about the round at this place in all runs, with the earlier rounds; empty if there are none. */
+    public Optional<Sequent> withEarlierRounds(int round, Sequent single) {
+        boolean isOfOpening = round < system.places().opening();
+        ComposedPhase rounds = isOfOpening ? opening : phase;
+        int step = isOfOpening ? round : round - system.places().opening();
+        if (step == 0) {
+            return Optional.empty();
+        }
+        List<Premise> given = rounds.history(step, any -> false);
+        given.addAll(rounds.moved(step, single.hypotheses()));
+        return Optional.of(rounds.sequent(single.name(), given, rounds.at(step, single.goal())));
+    }
+
     private boolean isOfOpening(ProofObligation single) {
         return single.round() < system.places().opening();
     }

@@ -5,6 +5,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
@@ -36,6 +37,7 @@ public final class ResultProofs {
     private final Predicate<String> isProved;
     private final Solver solver;
     private final Premises premises;
+    private final ComposedObligations composed;
     private final ToldView view;
 
     /**
@@ -49,6 +51,7 @@ public final class ResultProofs {
         this.isProved = isProved;
         this.solver = solver;
         this.premises = new Premises(system);
+        this.composed = new ComposedObligations(system);
         this.view = new ToldView(system, output);
     }
 
@@ -109,7 +112,11 @@ public final class ResultProofs {
         List<Labelled> all = new ArrayList<>(it.claim().kind() == Kind.STEP ? across(round) : premises.at(round));
         all.add(own);
         all.addAll(stated(round, isProved, Kind.PROPERTY, Kind.PROPERTY_SINCE_START));
-        return solver.proves(premises.sequent(name, all, name, it.goal()));
+        Sequent single = premises.sequent(name, all, name, it.goal());
+        return solver.proves(single)
+                || composed.withEarlierRounds(round, single)
+                        .filter(solver::proves)
+                        .isPresent();
     }
 
     private List<Labelled> across(int round) {

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.validation;
 
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
@@ -71,6 +73,16 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
         }
         premises.addAll(ofEarlierRounds(system, obligations, stated));
         return new AddedPremises(List.copyOf(premises), demands);
+    }
+
+    /** The same without the premises that speak of the function. */
+    AddedPremises without(Function function) {
+        return new AddedPremises(
+                premises.stream()
+                        .filter(each -> !Rewriting.functions(each.hypothesis().formula())
+                                .contains(function))
+                        .toList(),
+                demands);
     }
 
     /** A composed obligation assumes what the earlier rounds do, also if no obligation is about their ends. */

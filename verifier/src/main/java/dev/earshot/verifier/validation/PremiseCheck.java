@@ -52,7 +52,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final RoundSystem read;
     private final RoundSystem simplified;
-    private final AddedPremises added;
+    private AddedPremises added;
     private final Map<Map<String, Integer>, Protocol<P>> instances = new HashMap<>();
     private boolean alters = true;
 
@@ -78,6 +78,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     /** Lets every message arrive as it was sent, for obligations that were rewritten to say so. */
     public PremiseCheck<P> unaltered() {
         alters = false;
+        added = added.without(Vocabulary.SAFELY_HEARD);
         return this;
     }
 

@@ -13,6 +13,7 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -20,6 +21,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedPhase;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
@@ -39,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -327,8 +331,41 @@ public final class Lateness {
                     .filter(each -> each.alternatives().stream()
                             .noneMatch(way ->
                                     isProved(way, session.model().rounds().get(each.round()), true)))
+                    .filter(each -> !isProvedWithEarlierRounds(each))
                     .findFirst()
                     .map(ProofObligation::name);
+        }
+
+        /** Each round of the phase up to that of the obligation is late or not, as it is in its own obligations. */
+        private boolean isProvedWithEarlierRounds(ProofObligation obligation) {
+            return session.composed()
+                    .of(obligation)
+                    .filter(it -> isProved(composed(it, false))
+                            || (late.stream().anyMatch(round -> round.index() <= it.step())
+                                    && isProved(composed(it, true))))
+                    .isPresent();
+        }
+
+        private Sequent composed(ComposedObligation obligation, boolean withHistory) {
+            ComposedPhase phase = obligation.phase();
+            Premises premises = new Premises(session.model());
+            Sequent own = obligation.single().alternatives().get(0);
+            Set<Labelled> all = new LinkedHashSet<>();
+            Labelled goal = own.goal();
+            for (int step = 0; step <= obligation.step(); step++) {
+                RoundRelation round = phase.round(step);
+                Sequent single = step == obligation.step()
+                        ? own
+                        : premises.sequent(own.name(), premises.stepping(round.index()), "any", Literal.TRUE);
+                Sequent arrived = late.contains(round)
+                        ? messages(round).late(single, withHistory)
+                        : messages(round).inTime(single);
+                for (Labelled hypothesis : arrived.hypotheses()) {
+                    all.add(phase.at(step, hypothesis));
+                }
+                goal = phase.at(step, arrived.goal());
+            }
+            return new Sequent(own.name(), List.copyOf(all), goal);
         }
 
         /** The obligations for the steps in which no message is late. */

@@ -115,6 +115,43 @@ class LatenessTest {
         }
     }
 
+    /** Notes in the first round how the stamps compare with the phase, and shows that in the second. */
+    static final class Showing extends DecidingProcess<Void, Boolean> {
+        boolean isOld;
+        boolean isAhead;
+        boolean showsOld;
+        boolean showsAhead;
+
+        @Override
+        protected void init(Void input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Note(), new Show());
+        }
+
+        class Note extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(phase());
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                isOld = in.exists(stamp -> stamp < phase());
+                isAhead = in.exists(stamp -> stamp > phase());
+            }
+        }
+
+        final class Show extends Note {
+            @Override
+            public void update(Mailbox<Integer> in) {
+                showsOld = isOld;
+                showsAhead = isAhead;
+            }
+        }
+    }
+
     /** Lattice agreement, with so many more than half for a decision. */
     static final class Joining extends DecidingProcess<Void, PidSet> {
         final int margin;
@@ -201,6 +238,17 @@ class LatenessTest {
         assertThat(found)
                 .extracting(OfRound::obstacle)
                 .containsExactly(Optional.of("no proof of \"First keeps: it\""), Optional.empty());
+    }
+
+    @Tag("medium")
+    @Test
+    void an_earlier_round_of_the_phase_is_late_also_in_the_proof_of_a_later_one() {
+        assertThat(late(Showing::new, spec -> spec.invariant("it", g -> g.none(p -> p.showsAhead))))
+                .extracting(OfRound::obstacle)
+                .containsExactly(Optional.empty(), Optional.empty());
+        assertThat(late(Showing::new, spec -> spec.invariant("it", g -> g.none(p -> p.showsOld))))
+                .extracting(OfRound::obstacle)
+                .containsExactly(Optional.of("no proof of \"Show keeps: it\""), Optional.empty());
     }
 
     @Tag("medium")
