@@ -101,6 +101,7 @@ public final class ShortLastVoting<V> extends CoordinatedProcess<V, V> {
     static final class Claims<V> implements Specification<ShortLastVoting<V>> {
         @Override
         public void specify(Spec<ShortLastVoting<V>> spec) {
+            // region invariants
             spec.invariant(
                             "a decision is locked",
                             g -> g.forAll(p -> !p.decided()
@@ -112,7 +113,9 @@ public final class ShortLastVoting<V> extends CoordinatedProcess<V, V> {
             spec.invariant("the flags are reset", g -> g.none(p -> p.commit || p.ready))
                     .after(ShortLastVoting.Decide.class);
             Consensus.claim(spec, p -> p.x);
+            // endregion
             spec.reachable("one decides before another", Consensus.someDecided());
+            // region termination
             spec.termination("all decide in a good phase")
                     .when(PerRound.coordinatorHearsMajority(p -> p.coord()))
                     .then()
@@ -122,6 +125,7 @@ public final class ShortLastVoting<V> extends CoordinatedProcess<V, V> {
                     .then()
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all have decided", Consensus.allDecided());
+            // endregion
         }
     }
 }
