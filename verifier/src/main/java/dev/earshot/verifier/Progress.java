@@ -4,6 +4,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ObligationReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /** Receives the progress of a verification, from any thread. */
@@ -91,6 +92,26 @@ public interface Progress {
      */
     @Internal
     default void searched() {}
+
+    /**
+     * The search for invariants has left a goal open. Its lemmas are checked next, and the long searches for runs follow.
+     *
+     * @param goal the name of the first obligation that is open
+     * @param step an executed counterexample to it
+     * @param advice why the search has ended, and what the author can do
+     *
+     * @hidden
+     */
+    @Internal
+    default void gaveUp(String goal, Optional<Trace> step, String advice) {}
+
+    /**
+     * All is done but the long searches for runs. This report is the result unless they refute one of its open claims.
+     *
+     * @hidden
+     */
+    @Internal
+    default void reportedSoFar(Report report) {}
 
     /** Tells nobody. */
     static Progress none() {

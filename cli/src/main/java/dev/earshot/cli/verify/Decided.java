@@ -1,13 +1,13 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
-import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,10 @@ public final class Decided implements AutoCloseable {
     private boolean isRunPrinted;
     private InferenceCheckpoint inferred;
     private Optional<Supplier<String>> goal = Optional.empty();
+    /** What was said when inference failed. */
+    private Optional<String> failedInference = Optional.empty();
+    /** The report that is ready before the long searches for runs. */
+    private Optional<Report> interim = Optional.empty();
     /** By open obligation, its claim. */
     private final Map<String, String> open = new HashMap<>();
 
@@ -79,6 +84,8 @@ public final class Decided implements AutoCloseable {
         notInductive = Optional.empty();
         isInferring = false;
         isRunPrinted = false;
+        failedInference = Optional.empty();
+        interim = Optional.empty();
         refutation = Optional.empty();
     }
 
@@ -106,6 +113,16 @@ public final class Decided implements AutoCloseable {
     synchronized List<String> closed(List<String> claims, List<String> statements, String lemmaFile) {
         lines.keySet().removeIf(obligation -> open.containsKey(obligation) && claims.contains(open.get(obligation)));
         return inferred.add(claims, statements, lemmaFile);
+    }
+
+    /** Keeps what the author was told of an inference that has failed. */
+    synchronized void gaveUp(String text) {
+        failedInference = Optional.of(text);
+    }
+
+    /** Keeps the report that only the long searches for runs can change. */
+    synchronized void reportedSoFar(Report report) {
+        interim = Optional.of(report);
     }
 
     /** Keeps the advice on an open claim. */
@@ -147,6 +164,18 @@ public final class Decided implements AutoCloseable {
         }
     }
 
+    /** Has the report printed when the process is told to end, if one is ready and no run has outdated it. Otherwise {@link #tell}s. */
+    synchronized void tellOrPrint(Consumer<Report> print) {
+        if (interim.isEmpty() || refutation.isPresent() || isRunPrinted) {
+            tell();
+            return;
+        }
+        isInterrupted = true;
+        console.err().print("interrupted during the long searches for runs; the report on " + protocol + " follows\n");
+        console.err().flush();
+        print.accept(interim.get());
+    }
+
     /** Tells what was decided when the process is told to end. */
     synchronized void tell() {
         isInterrupted = true;
@@ -169,6 +198,9 @@ public final class Decided implements AutoCloseable {
     }
 
     private String adviceOnInference() {
+        if (failedInference.isPresent()) {
+            return inferred.text() + failedInference.get() + "\n";
+        }
         return inferred.text()
                 + goal.map(it -> "inference stopped with " + it.get() + "\n").orElse("")
                 + notInductive

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -211,12 +212,7 @@ public final class VerifyCommand implements Command {
         } catch (Disagreement e) {
             return contradicted(console, e, files.keep(e.protocol(), e.claim(), e.trace()));
         }
-        Reports whole = runs.named(Reports.of(reports));
-        if (format != Format.TEXT || annotations) {
-            List<Path> near = new ArrayList<>(classPath.places(console));
-            near.add(console.directory());
-            whole = whole.sourcesIn(SourceFolders.repository(console.directory()), near);
-        }
+        Reports whole = whole(console, runs, reports);
         for (Entry entry : leftOut()) {
             (isReadByPeople() ? console.out() : console.err())
                     .print("NOT PROVED   " + entry.name() + " is left out: "
@@ -290,22 +286,48 @@ public final class VerifyCommand implements Command {
         for (Protocol<?> protocol : protocols) {
             SummaryPrinter summary = new SummaryPrinter(console, protocol, runs);
             Optional<SummaryPrinter> atOnce = Optional.of(summary).filter(any -> isReadByPeople() && !obligations);
-            Report report = seeds == null
-                    ? verified(console, protocol, quick ? usual.quickly() : usual, store, decided, atOnce)
-                    : worst(console, protocol, decided);
-            runs.keep(protocol, report);
-            report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
-            reports.add(report);
-            if (isReadByPeople()) {
-                String selfChecks = verbose ? ReportNotes.of(report.notes()).selfChecks() : "";
-                String text = obligations
-                        ? runs.named(Reports.of(List.of(report))).text()
-                        : summary.rest(report) + selfChecks;
-                console.out().print(text + "\n");
-                console.out().flush();
-            }
+            Consumer<Report> add = report -> {
+                reports.add(report);
+                tell(console, protocol, report, runs, summary);
+            };
+            Consumer<Report> onInterrupt = add.andThen(any -> print(console, whole(console, runs, reports)));
+            add.accept(
+                    seeds == null
+                            ? verified(
+                                    console,
+                                    protocol,
+                                    quick ? usual.quickly() : usual,
+                                    store,
+                                    decided,
+                                    atOnce,
+                                    () -> decided.tellOrPrint(onInterrupt))
+                            : worst(console, protocol, decided));
         }
         return reports;
+    }
+
+    /** Saves the runs of one report, and prints it if people read it. */
+    private void tell(Console console, Protocol<?> protocol, Report report, KeptRuns runs, SummaryPrinter summary) {
+        runs.keep(protocol, report);
+        report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
+        if (isReadByPeople()) {
+            String selfChecks = verbose ? ReportNotes.of(report.notes()).selfChecks() : "";
+            String text =
+                    obligations ? runs.named(Reports.of(List.of(report))).text() : summary.rest(report) + selfChecks;
+            console.out().print(text + "\n");
+            console.out().flush();
+        }
+    }
+
+    /** The reports with the commands that replay their runs, and with their sources if the format shows those. */
+    private Reports whole(Console console, KeptRuns runs, List<Report> reports) {
+        Reports whole = runs.named(Reports.of(reports));
+        if (format == Format.TEXT && !annotations) {
+            return whole;
+        }
+        List<Path> near = new ArrayList<>(classPath.places(console));
+        near.add(console.directory());
+        return whole.sourcesIn(SourceFolders.repository(console.directory()), near);
     }
 
     /** Both sides, and how to see the run again. */
@@ -353,7 +375,16 @@ public final class VerifyCommand implements Command {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
-            bySeed.put(next, verified(console, protocol, options(next), ProofStore.none(), decided, Optional.empty()));
+            bySeed.put(
+                    next,
+                    verified(
+                            console,
+                            protocol,
+                            options(next),
+                            ProofStore.none(),
+                            decided,
+                            Optional.empty(),
+                            decided::tell));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
@@ -370,7 +401,8 @@ public final class VerifyCommand implements Command {
             Options options,
             ProofStore store,
             Decided decided,
-            Optional<SummaryPrinter> atOnce)
+            Optional<SummaryPrinter> atOnce,
+            Runnable onInterrupt)
             throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
         try (VerifyProgress told = new VerifyProgress(console, protocol, decided, atOnce);
@@ -382,7 +414,7 @@ public final class VerifyCommand implements Command {
                     .inferring(!noInfer);
             Report report = told.during(
                     () -> {
-                        decided.tell();
+                        onInterrupt.run();
                         verifier.cancel();
                         if (solver != null) {
                             solver.stop();

@@ -4,9 +4,11 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Words;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -31,7 +33,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final ProgressBar progress;
     private final Decided decided;
     private final Optional<SummaryPrinter> printer;
-    /** What the search for invariants works on, while there is one. */
+    /** What the search for invariants works on, or the long search for runs after it, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
 
     private volatile boolean hasSearched;
@@ -95,7 +97,25 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         hasSearched = true;
         goal = Optional.empty();
         decided.resisting(goal);
-        progress.status(protocol.name() + ": checking the lemmas, and searching runs against open claims");
+        progress.status(protocol.name() + ": checking the lemmas");
+    }
+
+    @Override
+    public void gaveUp(String open, Optional<Trace> step, String advice) {
+        String text = "so far   " + protocol.name() + ": inference has failed; the open goal is \"" + open + "\"\n"
+                + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunTable.of(it))
+                        .orElse("")
+                + "  " + advice;
+        decided.gaveUp(text);
+        progress.say(text);
+    }
+
+    @Override
+    public void reportedSoFar(Report report) {
+        decided.reportedSoFar(report);
+        progress.say("so far   " + protocol.name()
+                + ": the report is ready, and Ctrl-C prints it; long searches for runs against the open claims follow");
+        goal = Optional.of(() -> protocol.name() + ": searching runs against the open claims");
     }
 
     /** Says how to avoid the search next time, if there was one. */

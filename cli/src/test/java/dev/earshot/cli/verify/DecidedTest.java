@@ -8,14 +8,22 @@ import dev.earshot.cli.console.Folders;
 import dev.earshot.protocols.consensus.OneThirdRule;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,14 +74,64 @@ class DecidedTest {
         assertThat(caches.resolve("lemmas")).isNotEmptyDirectory();
     }
 
+    /** What is on stderr when the process is told to end, after a verification without inference and these events. */
+    private String interruptedAfter(BiConsumer<VerifyProgress, Report> events, List<Report> printed) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(Path.of(""), caches, err, err, false, false, false, () -> 0, new Folders());
+        Protocol<OneThirdRule<Integer>> protocol = Protocol.of(
+                OneThirdRule::new, spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided())));
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
+            Report report = new Verifier(Options.usual().validating(10), progress, Reader.create()).verify(protocol);
+            progress.inferring();
+            events.accept(progress, report);
+            bytes.reset();
+            decided.tellOrPrint(printed::add);
+        }
+        return bytes.toString(UTF_8);
+    }
+
     @Test
-    @Tag("heavy")
     void inference_without_a_lemma_leaves_a_counterexample_to_induction() {
-        assertThat(interrupted(
-                        spec -> spec.property("claimed", g -> g.phase() < 900), verifier -> verifier.inferring(true)))
+        assertThat(interruptedAfter((progress, report) -> {}, new ArrayList<>()))
                 .contains(
                         "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed",
                         "a state that no run reaches");
+    }
+
+    @Test
+    void an_inference_that_has_failed_leaves_its_open_goal() {
+        assertThat(interruptedAfter(
+                        (progress, report) -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), "state one"),
+                        new ArrayList<>()))
+                .endsWith("""
+                        so far   OneThirdRule: inference has failed; the open goal is "Vote keeps: claimed"
+                          state one
+                        """);
+    }
+
+    @Test
+    void the_report_that_is_ready_is_printed_unless_a_run_has_outdated_it() {
+        List<Report> printed = new ArrayList<>();
+
+        assertThat(interruptedAfter(VerifyProgress::reportedSoFar, printed))
+                .isEqualTo("interrupted during the long searches for runs; the report on OneThirdRule follows\n");
+        assertThat(printed).hasSize(1);
+
+        Trace step = printed.get(0).claims().stream()
+                .flatMap(it ->
+                        it.verdict() instanceof Verdict.NotInductive open ? Stream.of(open.step()) : Stream.empty())
+                .findFirst()
+                .orElseThrow();
+        assertThat(interruptedAfter(
+                        (progress, report) -> {
+                            progress.reportedSoFar(report);
+                            progress.refuted("claimed", step);
+                        },
+                        printed))
+                .contains("REFUTED  OneThirdRule.claimed\n");
+        assertThat(printed).hasSize(1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.inference.clauses.UnspokenFields;
 import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligations;
@@ -105,13 +106,33 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
         List<String> notes = switch (found.ending()) {
             case PROVED, CANCELLED -> List.of();
-            case STUCK ->
-                List.of("inference found no invariants for the open goal; state one, and it looks for the rest");
-            case EXHAUSTED ->
-                List.of("inference reached its budget; state an invariant for the open goal, or raise --effort");
+            case STUCK, EXHAUSTED -> List.of(advice(found.ending()));
             case REFUTED -> List.of("inference stopped, as one of its random runs breaks a claim; try earshot sample");
         };
+        // after a search from saved lemmas, one without them follows
+        if (known.isEmpty() && !stated.scheduler.isCancelled()) {
+            found.open()
+                    .ifPresent(open -> stated.progress.gaveUp(
+                            open.obligation().name(),
+                            OpenGoalExample.executed(stated, open),
+                            String.join("; ", notes)));
+        }
         return proved(progress.with(found.invariants(), found.steps()), found.open(), notes);
+    }
+
+    /** Promises no more than the search can do: it finds nothing about the state of which it cannot speak. */
+    private String advice(InvariantSearch.StopReason ending) {
+        boolean isStuck = ending == InvariantSearch.StopReason.STUCK;
+        String reason = isStuck ? "inference found no invariants for the open goal" : "inference reached its budget";
+        List<String> unspoken = UnspokenFields.of(stated.protocol, stated.system);
+        if (!unspoken.isEmpty()) {
+            return reason + ", and cannot speak of " + String.join(", or of ", unspoken)
+                    + "; if the proof depends on that state, all invariants about it must be stated";
+        }
+        return reason
+                + (isStuck
+                        ? "; state one, and it looks for the rest"
+                        : "; state an invariant for the open goal, or raise --effort");
     }
 
     /** Checks and proves lemmas, wherever they come from. */

@@ -123,8 +123,7 @@ final class OpenClaimAdvice {
         if (!isOpen(claim.verdict())) {
             return claim;
         }
-        return Optional.ofNullable(early.get(claim.name()))
-                .orElseGet(() -> asking.get().advised(claim));
+        return early.computeIfAbsent(claim.name(), any -> asking.get().advised(claim));
     }
 
     private static boolean isOpen(Verdict verdict) {

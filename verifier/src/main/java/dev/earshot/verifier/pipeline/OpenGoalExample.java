@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -18,6 +19,7 @@ import dev.earshot.verifier.proof.ObligationProver;
 import dev.earshot.verifier.session.Session;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +29,17 @@ import java.util.Set;
  */
 final class OpenGoalExample {
     private OpenGoalExample() {}
+
+    /** The search's step as the real code executes it; empty unless that reproduces it. */
+    static <P extends RoundProcess<?, ?>> Optional<Trace> executed(
+            ObligationContext<P> context, InvariantSearch.FirstOpenGoal open) {
+        Counterexamples<P> executor = new Counterexamples<>(context.instances.loader(), open.system());
+        return open.step()
+                .map(model -> open.composed()
+                        .map(composed -> executor.execute(composed, model))
+                        .orElseGet(() -> executor.execute(open.obligation(), model)))
+                .flatMap(it -> it instanceof Execution.Reproduced step ? Optional.of(step.trace()) : Optional.empty());
+    }
 
     /** The claim with the search's step and the advice on that; empty unless the real code reproduces it. */
     static <P extends RoundProcess<?, ?>> Optional<ClaimReport> of(
@@ -46,15 +59,15 @@ final class OpenGoalExample {
                 context.options.proving(),
                 Set.of(),
                 () -> InvariantSuggestions.ProvedSuggestions.NONE);
-        if (adviser.isRestricted(goal)
-                || !(new Counterexamples<>(context.instances.loader(), open.system()).execute(goal, model)
-                        instanceof Execution.Reproduced step)) {
+        open.composed().ifPresent(composed -> adviser.composing(Map.of(goal, composed)));
+        Optional<Trace> step = adviser.isRestricted(goal) ? Optional.empty() : executed(context, open);
+        if (step.isEmpty()) {
             return Optional.empty();
         }
-        ClaimAdvice finding = adviser.ofFalse(goal, model, Optional.of(step.trace()));
+        ClaimAdvice finding = adviser.ofFalse(goal, model, step);
         Verdict verdict = new Verdict.NotInductive(
-                step.trace(),
-                ObligationProver.parts(context.culprits, context.protocol.type().getName(), step.trace()),
+                step.get(),
+                ObligationProver.parts(context.culprits, context.protocol.type().getName(), step.get()),
                 finding.next());
         // a property has no obligation across a round, so the step explains its first open one
         Optional<ObligationReport> shown = claim.obligations().stream()

@@ -40,6 +40,9 @@ final class ProofAttempt<P extends RoundProcess<?, ?>> {
     }
 
     void use(SystemProofs<P> better) {
+        if (!better.equals(proofs)) {
+            earlyAdvice = Optional.empty();
+        }
         proofs = better;
     }
 
@@ -81,14 +84,18 @@ final class ProofAttempt<P extends RoundProcess<?, ?>> {
 
     /** The claims, with a diagnosis and a next step for each that is open and wanted. */
     List<ClaimReport> withAdvice(List<ClaimReport> claims, Predicate<ClaimReport> isWanted) {
-        OpenClaimAdvice advice = earlyAdvice
-                .filter(it -> it.fits(claims))
-                .orElseGet(() -> new OpenClaimAdvice(claims, proofs.context(), proofs.decisions()));
-        proofs.openGoal()
-                .ifPresent(goal -> claims.forEach(claim ->
-                        OpenGoalExample.of(proofs.context(), goal, claim).ifPresent(advice::adopt)));
+        OpenClaimAdvice advice = earlyAdvice.filter(it -> it.fits(claims)).orElseGet(() -> newAdvice(claims));
+        keep(advice);
         return claims.stream()
                 .map(claim -> isWanted.test(claim) ? advice.advised(claim) : claim)
                 .toList();
+    }
+
+    private OpenClaimAdvice newAdvice(List<ClaimReport> claims) {
+        OpenClaimAdvice advice = new OpenClaimAdvice(claims, proofs.context(), proofs.decisions());
+        proofs.openGoal()
+                .ifPresent(goal -> claims.forEach(claim ->
+                        OpenGoalExample.of(proofs.context(), goal, claim).ifPresent(advice::adopt)));
+        return advice;
     }
 }

@@ -42,14 +42,18 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
     }
 
-    /** Decides every obligation once, and then works on what is open until a stage settles it. */
-    ProofAttempt<P> run() {
+    /**
+     * Decides every obligation once, and then works on what is open until a stage settles it.
+     *
+     * @param interim is given the attempt after an inference that has failed, before the long searches for runs
+     */
+    ProofAttempt<P> run(Consumer<ProofAttempt<P>> interim) {
         FirstRefutation refutation = new FirstRefutation(context);
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
         ProofAttempt<P> attempt =
                 proveFromSavedLemmas(exploration).orElseGet(() -> proveFromStatedInvariants(exploration));
-        List<Consumer<ProofAttempt<P>>> whileOpen =
-                List.of(this::inferInvariants, this::adviseEarly, this::searchLongerRuns);
+        List<Consumer<ProofAttempt<P>>> whileOpen = List.of(
+                this::inferInvariants, this::adviseEarly, it -> reportEarly(it, interim), this::searchLongerRuns);
         for (Consumer<ProofAttempt<P>> stage : whileOpen) {
             if (!attempt.isSettled()) {
                 stage.accept(attempt);
@@ -162,6 +166,13 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (advice.lacksOnlyInvariants()) {
             attempt.note(List.of("the claims are true: adding the inferred invariants proves them"));
             attempt.settle();
+        }
+    }
+
+    /** After an inference that has failed, the report does not wait for the long searches, which seldom change it. */
+    private void reportEarly(ProofAttempt<P> attempt, Consumer<ProofAttempt<P>> interim) {
+        if (attempt.runs().isUndecided() && isForInference(attempt) && !context.scheduler.isCancelled()) {
+            interim.accept(attempt);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.crosscheck.ProofsToCheck;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
@@ -92,24 +93,50 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         CrossCheckRunner checks = new CrossCheckRunner(model.subject());
         try {
             // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
-            ProofAttempt<P> attempt = new ProofStages<>(model, checks).run();
-
-            // 4. Derive a provisional verdict on each claim. A part of a sequence gives users no results.
-            ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks);
-            ProvisionalVerdicts provisional = isPart
-                    ? ofLockstep
-                    : ResultVerdicts.of(
-                            attempt.proofs().context(), output.stream().findFirst(), ofLockstep);
-
-            // 5. Complete the cross-checks, which have begun beside the proofs.
-            CheckResults checked = checks.await(toCheck(attempt, provisional));
-
-            // 6. Let PROVED through only if they allow it.
-            ProofGate.FinalVerdicts verdicts = ProofGate.admit(provisional.claims(), checked);
-
-            return reports.of(model, attempt, provisional, checked, verdicts);
+            ProofAttempt<P> attempt =
+                    new ProofStages<>(model, checks).run(soFar -> tellInterim(model, soFar, checks, output));
+            return report(model, attempt, checks, output, List.of());
         } catch (AssertionError error) {
             throw checks.causeOf(error);
+        }
+    }
+
+    /** The stages after the proofs. The checks that have ended before are not repeated. */
+    private Report report(
+            ProofModel<P> model,
+            ProofAttempt<P> attempt,
+            CrossCheckRunner checks,
+            List<OutputReading> output,
+            List<String> notes) {
+        // 4. Derive a provisional verdict on each claim. A part of a sequence gives users no results.
+        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks);
+        ProvisionalVerdicts provisional = isPart
+                ? ofLockstep
+                : ResultVerdicts.of(attempt.proofs().context(), output.stream().findFirst(), ofLockstep);
+
+        // 5. Complete the cross-checks, which have begun beside the proofs.
+        CheckResults checked = checks.await(toCheck(attempt, provisional));
+
+        // 6. Let PROVED through only if they allow it.
+        ProofGate.FinalVerdicts verdicts = ProofGate.admit(provisional.claims(), checked);
+        return reports.of(
+                model, attempt, provisional.with(provisional.claims(), ReportNotes.of(notes)), checked, verdicts);
+    }
+
+    /** Has a report ready for an interruption. A second solver would be asked twice, and a part has no reader. */
+    private void tellInterim(
+            ProofModel<P> model, ProofAttempt<P> attempt, CrossCheckRunner checks, List<OutputReading> output) {
+        if (isPart || setup.second().isPresent()) {
+            return;
+        }
+        Report report = report(
+                model,
+                attempt,
+                checks,
+                output,
+                List.of("the long searches for runs have not ended, and might still refute an open claim"));
+        if (!scheduler.isCancelled()) {
+            setup.progress().reportedSoFar(report);
         }
     }
 

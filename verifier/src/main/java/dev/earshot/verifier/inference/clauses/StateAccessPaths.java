@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -151,6 +152,7 @@ public final class StateAccessPaths {
     private final Class<?> type;
     private final Map<Function, Part> parts = new LinkedHashMap<>();
     private final Map<Term, Class<?>> cases = new HashMap<>();
+    private final Set<StateVariable> named = new HashSet<>();
     private final Set<String> components = new HashSet<>();
 
     /** The initial value of a field is a part only if the specification speaks of it. */
@@ -169,8 +171,10 @@ public final class StateAccessPaths {
                 Place place = new Place(tense, List.of(), Literal.TRUE, false, Optional.empty());
                 if (field.getDeclaringClass() == DecidingProcess.class && layout instanceof Layout.Maybe decision) {
                     Term decided = add(decision.present(), owner + "decided()", boolean.class, place);
+                    named.add(system.variables().get(i));
                     walk(decision.content(), owner + "decision()", place.where(decided));
                 } else if (isVisible(field)) {
+                    named.add(system.variables().get(i));
                     walk(layout, owner + field.getName(), place);
                 }
             }
@@ -285,6 +289,11 @@ public final class StateAccessPaths {
     boolean mimicsOptional(String java) {
         return components.stream()
                 .anyMatch(it -> it.matches("isPresent|isEmpty|get(AsInt|AsLong)?") && java.contains("." + it + "()"));
+    }
+
+    /** Whether a claim can read the field. */
+    boolean canName(StateVariable field) {
+        return named.contains(field);
     }
 
     /** Whether a claim can read the field of the process that has this name. */

@@ -72,16 +72,25 @@ final class StateSlots {
         return List.copyOf(spaces.values());
     }
 
+    /** Whether the function may matter to an invariant, and no slot reads it. */
+    boolean lacks(Function function) {
+        return parts.all().stream().noneMatch(part -> part.function().equals(function) && isIrrelevant(part))
+                && Stream.concat(fields(P).stream(), entries(P).stream())
+                        .noneMatch(slot -> slot.function().equals(function));
+    }
+
+    /** Whether it is a constant, or is behind a flag that is never set. */
+    private boolean isIrrelevant(Part part) {
+        return landmarks.constants.containsKey(part.function())
+                || part.guard().operands(Operator.AND).stream()
+                        .flatMap(it -> parts.of(it).stream())
+                        .anyMatch(flag -> landmarks.neverSet.contains(flag.function()));
+    }
+
     private List<Slot> slots(Var owner, boolean areEntries) {
         Set<Slot> slots = new LinkedHashSet<>();
         for (Part part : parts.all()) {
-            boolean neverExists = part.guard().operands(Operator.AND).stream()
-                    .anyMatch(it -> parts.of(it)
-                            .filter(flag -> landmarks.neverSet.contains(flag.function()))
-                            .isPresent());
-            if (part.levels().isEmpty() != areEntries
-                    && !neverExists
-                    && !landmarks.constants.containsKey(part.function())) {
+            if (part.levels().isEmpty() != areEntries && !isIrrelevant(part)) {
                 read(part, List.of(owner), 0, slots);
             }
         }

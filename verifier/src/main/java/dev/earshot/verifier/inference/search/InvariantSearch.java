@@ -11,6 +11,7 @@ import dev.earshot.verifier.inference.clauses.ClauseGrammar;
 import dev.earshot.verifier.inference.clauses.ConjectureGenerator;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.inference.clauses.StateAccessPaths;
+import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -75,10 +76,15 @@ public final class InvariantSearch {
      * @param claim the name of the author's claim
      * @param system with the inferred invariants; if the claim is a property, it is an invariant here
      * @param obligation of that system
-     * @param step a counterexample to it, if small groups have one
+     * @param composed the same with the earlier rounds of its phase, if it has any
+     * @param step a counterexample to the composed obligation, or else to the other, if small groups have one
      */
     public record FirstOpenGoal(
-            String claim, RoundSystem system, ProofObligation obligation, Optional<Structure> step) {}
+            String claim,
+            RoundSystem system,
+            ProofObligation obligation,
+            Optional<ComposedObligation> composed,
+            Optional<Structure> step) {}
 
     /**
      * What was found.

@@ -1,8 +1,11 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -36,18 +39,22 @@ final class OpenClaimExplainer {
                         ? it.kind() == Obligation.Kind.KEPT && it.claim().equals(failed.claim())
                         : it.name().equals(failed.name()))
                 .toList();
+        ComposedObligations phases = new ComposedObligations(asked);
         // a stronger property that is open too may exclude every step
         for (IntFunction<List<Term>> assumed : List.<IntFunction<List<Term>>>of(believed, round -> List.of())) {
             for (int n : failed.kind() == Obligation.Kind.POSSIBLE ? List.<Integer>of() : groups) {
                 for (ProofObligation each : candidates) {
-                    Sequent sequent = each.alternatives().get(0);
+                    Optional<ComposedObligation> composed = phases.of(each);
+                    Sequent sequent = composed.map(Counterexamples::executable)
+                            .orElse(each.alternatives().get(0));
                     List<Labelled> given = new ArrayList<>(sequent.hypotheses());
-                    assumed.apply(each.round())
+                    assumed.apply(composed.map(it -> it.phase().round(0).index())
+                                    .orElse(each.round()))
                             .forEach(formula -> given.add(new Labelled("believed " + given.size(), formula)));
                     if (prover.refute(new Sequent(sequent.name(), given, sequent.goal()), n)
                             instanceof SearchResult.Found found) {
                         return new InvariantSearch.FirstOpenGoal(
-                                failed.claim(), asked, each, Optional.of(found.structure()));
+                                failed.claim(), asked, each, composed, Optional.of(found.structure()));
                     }
                 }
             }
@@ -56,7 +63,7 @@ final class OpenClaimExplainer {
                 .filter(it -> it.name().equals(failed.name()))
                 .findFirst()
                 .orElse(failed);
-        return new InvariantSearch.FirstOpenGoal(failed.claim(), system, same, Optional.empty());
+        return new InvariantSearch.FirstOpenGoal(failed.claim(), system, same, Optional.empty(), Optional.empty());
     }
 
     private static RoundSystem asInvariant(RoundSystem system, String property) {
