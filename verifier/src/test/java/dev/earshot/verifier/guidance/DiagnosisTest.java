@@ -218,7 +218,7 @@ class DiagnosisTest {
                 adopt(spec -> {
                     spec.assume(PerRound.complete());
                     spec.invariant("binary", g -> g.forAll(p -> p.ts == 0 && (p.x == 0 || p.x == 1)));
-                    spec.invariant("agreed", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)))
+                    spec.invariant("agreed", g -> g.phase() == 0 || g.forAll(p -> g.forAll(q -> p.x == q.x)))
                             .after(Adopt.Take.class);
                 }),
                 "agreed");

@@ -40,6 +40,8 @@ class BesideRefutationTest {
         private final boolean isCareless;
         Integer x;
         Integer pick;
+        /** True at the start of every phase, which only an invariant can say. */
+        boolean isFresh = true;
 
         Bystander(boolean isCareless) {
             this.isCareless = isCareless;
@@ -65,9 +67,10 @@ class BesideRefutationTest {
             public void update(Mailbox<Integer> in) {
                 if (!in.isEmpty()) {
                     pick = in.max();
-                } else if (!isCareless) {
+                } else if (!isCareless && isFresh) {
                     pick = x;
                 }
+                isFresh = false;
             }
         }
 
@@ -82,6 +85,7 @@ class BesideRefutationTest {
                 if (in.isMajority()) {
                     decide(in.any());
                 }
+                isFresh = true;
             }
         }
     }
