@@ -195,7 +195,7 @@ class ComposedProofsTest {
     @Test
     void last_voting_is_proved_from_three_invariants_without_inference() {
         Report report = new Verifier(Options.usual(), Progress.none(), Reader.create())
-                .verify(Protocol.of(ShortLastVoting<Integer>::new));
+                .verify(Protocol.of(BriefLastVoting<Integer>::new));
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.inferred()).isEmpty();

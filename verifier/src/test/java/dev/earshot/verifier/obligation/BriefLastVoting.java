@@ -11,7 +11,7 @@ import dev.earshot.specs.heardof.PerRound;
 import java.util.List;
 
 /** LastVoting with three invariants, all about the start of a phase, and no claims between its good rounds. */
-public final class ShortLastVoting<V> extends CoordinatedProcess<V, V> {
+public final class BriefLastVoting<V> extends CoordinatedProcess<V, V> {
     record Stamped<V>(V x, int ts) {}
 
     record Ack() {}
@@ -98,20 +98,20 @@ public final class ShortLastVoting<V> extends CoordinatedProcess<V, V> {
         }
     }
 
-    static final class Claims<V> implements Specification<ShortLastVoting<V>> {
+    static final class Claims<V> implements Specification<BriefLastVoting<V>> {
         @Override
-        public void specify(Spec<ShortLastVoting<V>> spec) {
+        public void specify(Spec<BriefLastVoting<V>> spec) {
             // region invariants
             spec.invariant(
                             "a decision is locked",
                             g -> g.forAll(p -> !p.decided()
                                     || 2 * g.count(q -> g.forAll(r -> r.ts < q.ts || r.x.equals(p.decision())))
                                             > g.n()))
-                    .after(ShortLastVoting.Decide.class);
+                    .after(BriefLastVoting.Decide.class);
             spec.invariant("timestamps are of earlier phases", g -> g.forAll(p -> p.ts <= g.phase()))
-                    .after(ShortLastVoting.Decide.class);
+                    .after(BriefLastVoting.Decide.class);
             spec.invariant("the flags are reset", g -> g.none(p -> p.commit || p.ready))
-                    .after(ShortLastVoting.Decide.class);
+                    .after(BriefLastVoting.Decide.class);
             Consensus.claim(spec, p -> p.x);
             // endregion
             spec.reachable("one decides before another", Consensus.someDecided());
