@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** What is advised is true of the claims, and whoever follows it gets a proof. */
 class AdviceTest {
-    /** Counts at the end of a phase, and shows in the next how many were counted. */
-    static final class Counting extends RoundProcess<Integer, Integer> {
+    /** Counts in one round, and shows in the next how many were counted. */
+    static class Counting extends RoundProcess<Integer, Integer> {
         int counted;
         int shown;
 
@@ -26,7 +26,7 @@ class AdviceTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Show(), new Count());
+            return List.of(new Count(), new Show());
         }
 
         @Override
@@ -57,12 +57,21 @@ class AdviceTest {
         }
     }
 
+    /** Shows a count only in the next phase, so that an invariant has to carry it there. */
+    static final class ShowingLate extends Counting {
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Show(), new Count());
+        }
+    }
+
     @Test
     void an_invariant_that_inference_finds_is_printed_to_paste_and_gives_the_proof() {
-        Specification<Counting> claims = spec -> spec.invariant("few are shown", g -> g.forAll(p -> p.shown <= g.n()));
+        Specification<ShowingLate> claims =
+                spec -> spec.invariant("few are shown", g -> g.forAll(p -> p.shown <= g.n()));
 
-        Report open = ToyBudget.verifier().verify(Protocol.of(Counting::new, claims));
-        Report shut = ToyBudget.verifier().verify(Protocol.of(Counting::new, spec -> {
+        Report open = ToyBudget.verifier().verify(Protocol.of(ShowingLate::new, claims));
+        Report shut = ToyBudget.verifier().verify(Protocol.of(ShowingLate::new, spec -> {
             claims.specify(spec);
             spec.invariant("few are counted", g -> g.forAll(p -> p.counted <= g.n()));
         }));
