@@ -6,7 +6,6 @@ import com.microsoft.z3.Native;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Z3Object;
-import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -34,11 +33,11 @@ final class InstanceSolver {
     private final Z3 z3;
 
     /**
-     * Instances that contradict each other.
+     * A search whose instances contradict each other.
      *
      * @param core the labels of the premises that the solver used
      */
-    record Refutation(InstanceSearch search, List<Instance> instances, Set<String> core) {}
+    record Refutation(InstanceSearch search, Set<String> core) {}
 
     /** What came of one attempt. It has a refutation exactly if the verdict is that the instances are unsatisfiable. */
     record Result(Check check, Optional<Refutation> refutation) {}
@@ -47,12 +46,12 @@ final class InstanceSolver {
         this.z3 = z3;
     }
 
-    /** @param plain over plain sorts */
-    Result refute(Sequent plain, int seed, long units) {
+    /** Goes on with the search, which may have the instances of an earlier attempt. */
+    Result refute(InstanceSearch search, int seed, long units) {
         Result cancelled = new Result(Z3.CANCELLED, Optional.empty());
         return z3.isCancelled()
                 ? cancelled
-                : z3.unlessCancelled(cancelled, context -> new Attempt(context, plain, seed, units).run());
+                : z3.unlessCancelled(cancelled, context -> new Attempt(context, search, seed, units).run());
     }
 
     /** The instances of the refutation that its contradiction needs, as far as the solver tells within the units. */
@@ -61,11 +60,11 @@ final class InstanceSolver {
             ClauseTranslation translation = new ClauseTranslation(context);
             Solver solver = context.mkSimpleSolver();
             Map<BoolExpr, Instance> marks = new LinkedHashMap<>();
-            for (Instance instance : refutation.instances()) {
+            refutation.search().instances().forEach((instance, formula) -> {
                 BoolExpr mark = context.mkBoolConst("instance " + marks.size());
                 marks.put(mark, instance);
-                solver.assertAndTrack(translation.truth(instance.formula()), mark);
-            }
+                solver.assertAndTrack(translation.truth(formula), mark);
+            });
             try {
                 if (z3.check(context, solver, context.mkParams(), units).verdict() == Check.Verdict.UNSATISFIABLE) {
                     marks.keySet().retainAll(List.of(solver.getUnsatCore()));
@@ -84,7 +83,9 @@ final class InstanceSolver {
         private final Params params;
         private final InstanceSearch search;
         private final long units;
-        private final List<Instance> instances = new ArrayList<>();
+
+        /** The effort of the search in earlier attempts. */
+        private final long before;
 
         /** By label, the proposition under which those premises are asserted. */
         private final Map<String, BoolExpr> marks = new LinkedHashMap<>();
@@ -94,12 +95,13 @@ final class InstanceSolver {
 
         private long solving;
 
-        Attempt(Context context, Sequent plain, int seed, long units) {
+        Attempt(Context context, InstanceSearch search, int seed, long units) {
             this.context = context;
             this.translation = new ClauseTranslation(context);
             this.solver = context.mkSimpleSolver();
             this.params = context.mkParams();
-            this.search = new InstanceSearch(plain);
+            this.search = search;
+            this.before = search.effort();
             this.units = units;
             params.add("auto_config", false);
             params.add("random_seed", seed);
@@ -110,12 +112,12 @@ final class InstanceSolver {
         }
 
         Result run() {
-            Map<Instance, Term> more = search.first();
+            Map<Instance, Term> more = search.instances();
             for (Instance premise : search.premises()) {
                 BoolExpr mark = marks.computeIfAbsent(
                         premise.scheme().clause().origin(), any -> context.mkBoolConst("premise " + marks.size()));
                 assertUnder(mark, premise.formula());
-                instances.add(premise);
+
                 more.remove(premise);
             }
             BoolExpr large = context.mkBoolConst("large group");
@@ -123,7 +125,7 @@ final class InstanceSolver {
             List<BoolExpr> assumed = new ArrayList<>(marks.values());
             assumed.add(large);
             while (effort() < units) {
-                instances.addAll(more.keySet());
+
                 more.values().forEach(formula -> Z3.add(solver, translation.truth(formula)));
                 Check check = z3.check(context, solver, params, units - effort(), assumed.toArray(BoolExpr[]::new));
                 solving = Math.max(solving, check.effort());
@@ -188,15 +190,16 @@ final class InstanceSolver {
         }
 
         private long effort() {
-            return solving + search.effort();
+            return solving + search.effort() - before;
         }
 
         private Result success(List<BoolExpr> core) {
             Set<String> labels = new LinkedHashSet<>(marks.keySet());
-            labels.removeIf(label -> !core.contains(marks.get(label)));
+            labels.removeIf(label ->
+                    !core.contains(marks.get(label)) && !search.presupposed().contains(label));
             return new Result(
                     new Check(Check.Verdict.UNSATISFIABLE, effort(), "", false),
-                    Optional.of(new Refutation(search, List.copyOf(instances), labels)));
+                    Optional.of(new Refutation(search, labels)));
         }
 
         private Result failure(String reason, boolean isExhausted) {

@@ -15,6 +15,7 @@ import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.reduction.instances.InstanceSearch;
 import dev.earshot.verifier.reduction.normal.EquationOrientation;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
@@ -75,6 +76,9 @@ public final class ProofSearch {
     private final Map<Choice.Alternative, List<Task>> opened = new HashMap<>();
     private final Map<Sequent, Step> proved = new HashMap<>();
     private final Map<Step, ProofStrategy> finders = new HashMap<>();
+    /** A later strategy by models goes on with the instances of an earlier one. */
+    private final Map<Sequent, InstanceSearch> searches = new HashMap<>();
+
     private final Map<Asked, Check> checked = new HashMap<>();
 
     /** Whether small groups refute a leaf, by its fingerprint. */
@@ -310,7 +314,8 @@ public final class ProofSearch {
             if (whole.sequent().goal().formula().equals(Literal.TRUE)) {
                 return true;
             }
-            InstanceSolver.Result result = guided.byModels().refute(whole.sequent(), guidance.seed(), cap);
+            InstanceSearch search = searches.computeIfAbsent(whole.sequent(), InstanceSearch::new);
+            InstanceSolver.Result result = guided.byModels().refute(search, guidance.seed(), cap);
             spend(result.check().effort());
             if (result.refutation().isEmpty()) {
                 failure = new Failure(

@@ -14,6 +14,7 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.instances.InstanceSearch;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.List;
@@ -92,7 +93,7 @@ class ThresholdsTest {
 
     private boolean isProvedByModels(Sequent sequent) {
         return guided.byModels()
-                .refute(new Flattening(sequent).plain(), 0, UNITS)
+                .refute(new InstanceSearch(new Flattening(sequent).plain()), 0, UNITS)
                 .refutation()
                 .isPresent();
     }

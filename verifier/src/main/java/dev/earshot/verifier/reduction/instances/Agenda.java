@@ -13,19 +13,25 @@ final class Agenda {
     private static final int BATCH = 12;
 
     /** By how much an instance may cost more than the cheapest of its batch. */
-    private static final int MUCH_MORE = 2;
+    private static final int MUCH_MORE = 3;
 
-    /** The most instances in a batch. */
+    /** A batch is at least this fraction of the known instances. */
+    private static final int GROWTH = 16;
+
+    /** By how many instances of equal cost a batch may be larger. */
     private static final int LARGEST_BATCH = 60;
 
     private final List<Deque<Runnable>> byCost = new ArrayList<>();
     private final Map<Instance, Integer> lacking = new LinkedHashMap<>();
     private final long mostSteps;
+    private final int batch;
     private long steps;
     private int cost;
     private int cheapest = Costs.MOST;
 
-    Agenda(long mostSteps) {
+    /** @param known how many instances the solver has, since a call costs more the more it has */
+    Agenda(long mostSteps, int known) {
+        this.batch = Math.max(BATCH, known / GROWTH);
         this.mostSteps = mostSteps;
         for (int i = 0; i <= Costs.MOST; i++) {
             byCost.add(new ArrayDeque<>());
@@ -64,9 +70,9 @@ final class Agenda {
 
     /** Works until enough instances are lacking, and returns them with their costs. */
     Map<Instance, Integer> run() {
-        for (; cost <= Math.min(Costs.MOST, cheapest + MUCH_MORE) && lacking.size() < BATCH; cost++) {
+        for (; cost <= Math.min(Costs.MOST, cheapest + MUCH_MORE) && lacking.size() < batch; cost++) {
             Deque<Runnable> work = byCost.get(cost);
-            while (!work.isEmpty() && step() && lacking.size() < LARGEST_BATCH) {
+            while (!work.isEmpty() && step() && lacking.size() < batch + LARGEST_BATCH) {
                 work.poll().run();
             }
         }

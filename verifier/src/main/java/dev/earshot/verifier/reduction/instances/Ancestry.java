@@ -7,7 +7,7 @@ import java.util.Arrays;
  * prefers instances of low cost.
  */
 final class Ancestry {
-    static final Ancestry NONE = new Ancestry(new int[0], 0);
+    static final Ancestry NONE = new Ancestry(new int[0], 0, false);
 
     private static final int WEIGHT_BITS = 6;
 
@@ -16,18 +16,27 @@ final class Ancestry {
 
     private final int cost;
 
-    private Ancestry(int[] witnesses, int cost) {
+    /** Whether one of them is where two quorums meet. Such a process usually ends an argument. */
+    private final boolean isClosing;
+
+    private Ancestry(int[] witnesses, int cost, boolean isClosing) {
+        this.isClosing = isClosing;
         this.witnesses = witnesses;
         this.cost = cost;
     }
 
     /** One witness, with a number of its own and a weight below 64. */
-    static Ancestry of(int number, int weight) {
-        return new Ancestry(new int[] {(number << WEIGHT_BITS) | weight}, weight);
+    static Ancestry of(int number, int weight, boolean isClosing) {
+        return new Ancestry(new int[] {(number << WEIGHT_BITS) | weight}, weight, isClosing);
     }
 
     int cost() {
         return cost;
+    }
+
+    /** What a further witness weighs more because it is built from these. */
+    int surcharge() {
+        return isClosing ? Costs.AFTER_CLOSING : 0;
     }
 
     Ancestry with(Ancestry other) {
@@ -46,6 +55,8 @@ final class Ancestry {
             merged[size++] = next;
             total += next & ((1 << WEIGHT_BITS) - 1);
         }
-        return size == witnesses.length ? this : new Ancestry(Arrays.copyOf(merged, size), total);
+        return size == witnesses.length
+                ? this
+                : new Ancestry(Arrays.copyOf(merged, size), total, isClosing || other.isClosing);
     }
 }

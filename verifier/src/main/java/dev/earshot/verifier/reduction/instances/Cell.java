@@ -1,24 +1,23 @@
 package dev.earshot.verifier.reduction.instances;
 
-import dev.earshot.verifier.formula.Symbol;
 import java.util.Arrays;
 
-/** A function at the values that a model gives its arguments. A heard-of relation at a receiver alone is its mailbox. */
+/** A function, or a place among its arguments, at values of a model. A heard-of relation at a receiver alone is its mailbox. */
 final class Cell {
-    private final Symbol function;
+    private final Object function;
     private final long[] arguments;
 
-    Cell(Symbol function, long... arguments) {
+    Cell(Object function, long... arguments) {
         this.function = function;
         this.arguments = arguments;
     }
 
-    Symbol function() {
+    Object function() {
         return function;
     }
 
     /** Another function at the same arguments. */
-    Cell of(Symbol other) {
+    Cell of(Object other) {
         return other.equals(function) ? this : new Cell(other, arguments);
     }
 

@@ -3,22 +3,28 @@ package dev.earshot.verifier.reduction.instances;
 /** The weights by which the search orders its instances. They decide how soon a proof is found, and nothing else. */
 final class Costs {
     /** A process that a field or a mailbox operation gives, or a witness in the goal or the code. */
-    static final int WITNESS = 2;
+    static final int WITNESS = 1;
 
     /** A witness in an invariant or an assumption. */
-    static final int SIDE_WITNESS = 4;
+    static final int SIDE_WITNESS = 3;
 
     /** A process in two sets. */
-    static final int OVERLAP = 4;
+    static final int OVERLAP = 3;
 
     /** What each further set adds to that. */
-    static final int FURTHER_SET = 3;
+    static final int FURTHER_SET = 4;
 
     /** What an instance adds that the model does not violate, but leaves open. */
     static final int OPEN = 1;
 
-    /** What it adds instead if the reasons do not speak of the fields in it. */
+    /** What it adds instead if it is open because the model says nothing of a field, or of a value. */
     static final int UNMENTIONED = 8;
+
+    /** What a hypothesis adds of which no reason speaks. */
+    static final int OFF_TOPIC = 16;
+
+    /** What a witness adds that is built from a process in two quorums. */
+    static final int AFTER_CLOSING = 6;
 
     /** What a value for a variable adds, which is no process. */
     static final int VALUE = 2;
@@ -29,20 +35,20 @@ final class Costs {
     /** What the step from a reason to a hypothesis that speaks of it adds. */
     static final int HOP = 1;
 
-    /** What a process in the mailboxes of different rounds adds. */
-    static final int ROUNDS = 3;
+    /** What a process adds that is in the mailboxes of different rounds, or in sets for different keys. */
+    static final int ROUNDS = 6;
 
     /** What the witness of "some message is such" adds. A process that a count or an operation gives usually serves. */
     static final int GUARD = 3;
 
     /** What a member of a single set adds, unless that is a mailbox. */
-    static final int SINGLE = 4;
+    static final int SINGLE = 6;
 
     /** A scheme costs more from so many instances on, and again whenever their number doubles. */
     private static final int WORN = 4;
 
     /** Beyond this cost the search gives up. */
-    static final int MOST = 28;
+    static final int MOST = 36;
 
     private Costs() {}
 

@@ -25,14 +25,21 @@ final class ExistentialForm {
                 ? Terms.not(Terms.exists(all.variables(), Terms.not(all.body())))
                 : part);
         List<Labelled> premises = new ArrayList<>();
-        for (Labelled hypothesis : plain.hypotheses()) {
-            Set<Term> parts = new LinkedHashSet<>();
-            conjuncts(hypothesis.formula(), parts);
-            parts.forEach(part -> premises.add(new Labelled(hypothesis.label(), existential.apply(part))));
-        }
+        conjuncts(plain).forEach(part -> premises.add(new Labelled(part.label(), existential.apply(part.formula()))));
         Labelled goal = plain.goal();
         premises.add(new Labelled("not " + goal.label(), Terms.not(existential.apply(goal.formula()))));
         return premises;
+    }
+
+    /** One hypothesis for each conjunct, below universal quantifiers too. */
+    static List<Labelled> conjuncts(Sequent plain) {
+        List<Labelled> all = new ArrayList<>();
+        for (Labelled hypothesis : plain.hypotheses()) {
+            Set<Term> parts = new LinkedHashSet<>();
+            conjuncts(hypothesis.formula(), parts);
+            parts.forEach(part -> all.add(new Labelled(hypothesis.label(), part)));
+        }
+        return all;
     }
 
     private static void conjuncts(Term formula, Set<Term> into) {

@@ -38,6 +38,14 @@ final class GroundInstances {
         return formulas.get(instance);
     }
 
+    Map<Instance, Term> all() {
+        return new LinkedHashMap<>(formulas);
+    }
+
+    int size() {
+        return formulas.size();
+    }
+
     /** How many different terms the instances have. */
     int terms() {
         return ancestries.size();
@@ -114,7 +122,12 @@ final class GroundInstances {
             }
             if (apply.symbol() instanceof Function function) {
                 int weight = weight(function, known);
-                known = weight == 0 ? known : known.with(Ancestry.of(ancestries.size(), weight));
+                if (weight > 0) {
+                    known = known.with(Ancestry.of(
+                            ancestries.size(),
+                            weight + known.surcharge(),
+                            problem.isClosing(problem.schemes.sidesMeetingIn(function))));
+                }
                 applications.computeIfAbsent(function, any -> new ArrayList<>()).add(apply);
                 numbers.put(apply, numbers.size());
                 unseen.add(apply);
@@ -125,17 +138,17 @@ final class GroundInstances {
     }
 
     /** The processes of which the goal is to be shown weigh nothing. */
-    int weightOfWitness(NamedBinder some) {
-        boolean isSubject = problem.roots.get(0) instanceof Apply goal && goal.is(some.name());
+    int weightOfWitness(NamedBinder some, Ancestry ofArguments) {
+        boolean isSubject = problem.isOfGoal(some.name()) && ofArguments.cost() == 0;
         return isSubject ? 0 : problem.isCentral(some.name()) ? Costs.WITNESS : Costs.SIDE_WITNESS;
     }
 
     private int weight(Function function, Ancestry ofArguments) {
         NamedBinder some = problem.schemes.witnessedBy(function);
         if (some != null) {
-            return weightOfWitness(some);
+            return weightOfWitness(some, ofArguments);
         }
-        int sets = problem.schemes.setsMeetingIn(function);
+        int sets = problem.schemes.sidesMeetingIn(function).size();
         if (sets > 0) {
             return Costs.ofOverlap(sets);
         }

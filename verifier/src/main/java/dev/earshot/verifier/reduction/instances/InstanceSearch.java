@@ -4,9 +4,11 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.kernel.Kernel;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
@@ -26,19 +28,26 @@ public final class InstanceSearch {
 
     private final Problem problem;
     private final GroundInstances instances;
+    private final Set<String> presupposed;
     private long steps;
 
     /** @param plain a sequent over plain sorts */
     public InstanceSearch(Sequent plain) {
-        this.problem = new Problem(plain);
+        CommonMailboxes common = CommonMailboxes.of(plain);
+        this.presupposed = common.used();
+        this.problem = new Problem(common.sequent());
         this.instances = new GroundInstances(problem);
+        problem.given.forEach(instance -> instances.add(instance, 0, new HashMap<>()));
     }
 
-    /** The first instances, with their formulas. */
-    public Map<Instance, Term> first() {
-        Map<Instance, Term> added = new LinkedHashMap<>();
-        problem.given.forEach(instance -> instances.add(instance, 0, added));
-        return added;
+    /** All instances so far, with their formulas. */
+    public Map<Instance, Term> instances() {
+        return instances.all();
+    }
+
+    /** The labels of the hypotheses that were written into the premises, and that every refutation therefore uses. */
+    public Set<String> presupposed() {
+        return presupposed;
     }
 
     /** The first instances that are hypotheses or the negated goal. The origin of each clause is its label. */
@@ -52,7 +61,7 @@ public final class InstanceSearch {
      * @param model gives the value of a ground application: 0 or 1 for a truth value, and some number for each process
      */
     public Map<Instance, Term> next(ToLongFunction<Term> model, long units) {
-        Agenda agenda = new Agenda(units);
+        Agenda agenda = new Agenda(units, instances.size());
         Justification justification =
                 new Justification(problem, instances, new Valuation(problem, instances, model, agenda), agenda);
         problem.roots.forEach(root -> justification.follow(root, Binding.NONE));

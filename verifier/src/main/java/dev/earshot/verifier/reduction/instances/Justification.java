@@ -235,6 +235,8 @@ final class Justification {
             agenda.at(ancestry.cost(), () -> admit(kindOf(use), use));
         }
         admitArguments(use);
+        int cost = ancestry.cost()
+                + (use.sort() == Sort.PID || problem.definitions.hasEquation(use.symbol()) ? 0 : ancestry.surcharge());
         for (Definitions.Definition definition : problem.definitions.of(use.symbol())) {
             Binding binding = Binding.of(definition.some(), definition.denied());
             @Nullable Term[] values = definition.values(use);
@@ -244,10 +246,10 @@ final class Justification {
             Scheme scheme = problem.schemes.example(definition.some());
             if (binding.firstUnbound() >= 0) {
                 Universal rest = new Universal(definition.some(), scheme, 0, binding, ancestry);
-                agenda.at(ancestry.cost(), () -> test(rest));
+                agenda.at(cost, () -> test(rest));
             } else {
                 Instance instance = new Instance(scheme, binding.terms());
-                agenda.at(ancestry.cost(), () -> {
+                agenda.at(cost, () -> {
                     if (!followIfKnown(instance)) {
                         agenda.lacks(instance);
                     }
@@ -295,8 +297,8 @@ final class Justification {
             return;
         }
         Instance witness = new Instance(problem.schemes.witness(some), atom.arguments());
-        int weight = instances.weightOfWitness(some);
-        agenda.at(ancestry.cost() + weight + Math.min(weight, 1), () -> {
+        int weight = instances.weightOfWitness(some, ancestry);
+        agenda.at(ancestry.cost() + ancestry.surcharge() + weight + Math.min(weight, 1), () -> {
             if (!followIfKnown(witness) && !hasExample(some, binding)) {
                 lack(witness, mailbox(atom) != null ? Costs.GUARD : 0);
             }
@@ -356,11 +358,13 @@ final class Justification {
             int index = universal.binding().firstUnbound();
             Binding binding = universal.binding().with(index, individual);
             Runnable test = () -> test(new Universal(named, universal.scheme(), universal.wanted(), binding, ancestry));
-            List<Apply> subjects = problem.isCentral(named.name()) ? List.of() : problem.subjects(named, index);
-            if (subjects.isEmpty()) {
+            Problem.Subjects subjects = problem.subjects(named, index);
+            boolean isUrgent =
+                    subjects.isKey() ? instances.ancestry(individual).cost() == 0 : problem.isCentral(named.name());
+            if (isUrgent || subjects.uses().isEmpty()) {
                 test.run();
             } else {
-                topics.whenRaised(subjects, binding, binding.firstUnbound() < 0 ? Costs.HOP : 0, test);
+                topics.whenRaised(subjects, binding, individual, binding.firstUnbound() < 0 ? Costs.HOP : 0, test);
             }
         });
     }

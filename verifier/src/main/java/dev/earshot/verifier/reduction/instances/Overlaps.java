@@ -64,7 +64,8 @@ final class Overlaps {
         if (size <= (known == null ? 0 : known.size())) {
             return;
         }
-        int cost = Math.max(agenda.cost(), instances.ancestry(count).cost());
+        Ancestry ancestry = instances.ancestry(count);
+        int cost = Math.max(agenda.cost(), ancestry.cost() + ancestry.surcharge());
         LargeSet set = new LargeSet(side, count, size, cost, justification.mailbox(count));
         largest.put(key, set);
         if (size >= n) {
@@ -181,11 +182,23 @@ final class Overlaps {
                 .map(Cell::function)
                 .distinct()
                 .count();
-        int surcharge = rounds > 1 ? Costs.ROUNDS : chosen.size() == 1 && rounds == 0 ? Costs.SINGLE : 0;
+        int surcharge =
+                rounds > 1 || keys(chosen) > 1 ? Costs.ROUNDS : chosen.size() == 1 && rounds == 0 ? Costs.SINGLE : 0;
         int repeating = known == null ? 0 : Costs.ofRepeating(instances.uses(known));
         agenda.at(
                 agenda.cost() + surcharge + repeating,
                 () -> agenda.lacks(new Instance(problem.schemes.overlap(sides, points.size(), depth), values)));
+    }
+
+    private long keys(List<LargeSet> chosen) {
+        Set<Long> keys = new HashSet<>();
+        for (LargeSet set : chosen) {
+            int key = problem.key(set.side().count());
+            if (key >= 0) {
+                keys.add(valuation.of(set.count().argument(key)));
+            }
+        }
+        return keys.size();
     }
 
     /** Whether an individual is in so many of the sets already. That is then justified. */

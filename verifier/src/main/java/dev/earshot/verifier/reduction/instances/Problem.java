@@ -31,6 +31,18 @@ final class Problem {
     /** A function says that one of its arguments hears of somebody, or tests or counts only whom that argument hears. */
     record Reception(Function heard, int receiver) {}
 
+    /** One of several arguments of a function, such as the receiver of a heard-of relation or the key of a map. */
+    record Place(Function function, int index) {}
+
+    /**
+     * What a formula says of one of its variables.
+     *
+     * @param uses the applications that have it, and no later variable
+     * @param places where it stands inside the binders of the formula
+     * @param isKey whether it stands nowhere else
+     */
+    record Subjects(List<Apply> uses, Set<Place> places, boolean isKey) {}
+
     final BinderNames names;
     final Schemes schemes;
     final Definitions definitions;
@@ -52,7 +64,10 @@ final class Problem {
     private final Map<Term, Integer> intricacies = new HashMap<>();
     private final Map<Symbol, Reception> receptions = new HashMap<>();
     private final Map<Function, Function> rounds = new HashMap<>();
-    private final Map<List<Object>, List<Apply>> subjects = new HashMap<>();
+    private final Map<List<Object>, Subjects> subjects = new HashMap<>();
+    private final Map<Place, Set<Place>> places = new HashMap<>();
+    private final Map<Place, Place> sameKind = new HashMap<>();
+    private final Set<Function> ofGoal = new HashSet<>();
     private @Nullable ValueKinds kinds;
 
     Problem(Sequent plain) {
@@ -66,6 +81,7 @@ final class Problem {
             Term named = given.get(i).formula();
             if (i == formulas.size() - 1) {
                 roots.add(0, named);
+                collect(named, ofGoal, false);
 
                 collect(named, central, true);
             } else if (definitions.isDefining(formulas.get(i))) {
@@ -82,6 +98,7 @@ final class Problem {
         }
         plain.functions().stream().filter(it -> it.role() == Role.HEARD).forEach(this::noteHeard);
         names.all().forEach(this::noteReception);
+        names.all().forEach(this::noteKinds);
         given.add(new Instance(schemes.somebody(), List.of()));
         for (Term end : prefixes(formulas)) {
             Instance size = new Instance(schemes.prefix(end), List.of());
@@ -108,30 +125,119 @@ final class Problem {
         return rounds.getOrDefault(function, function);
     }
 
-    /**
-     * The applications in the body that speak of the variable with this index, and of no later one. None if nothing tells
-     * when the body matters for that variable.
-     */
-    List<Apply> subjects(NamedBinder named, int index) {
+    /** What the body says of the variable with this index; no uses if nothing tells when that matters. */
+    Subjects subjects(NamedBinder named, int index) {
         return subjects.computeIfAbsent(List.of(named.name(), index), any -> {
             Var variable = named.variables().get(index);
             List<Var> later =
                     named.variables().subList(index + 1, named.variables().size());
             List<Apply> uses = new ArrayList<>();
-            Rewriting.visit(named.body(), part -> {
-                if (part instanceof Apply use
-                        && use.symbol() instanceof Function
-                        && use.free().contains(variable)
-                        && Collections.disjoint(use.free(), later)) {
+            Set<Place> inner = new LinkedHashSet<>();
+            boolean isKey = true;
+            for (Apply use : applications(named.body())) {
+                if (use.free().contains(variable) && Collections.disjoint(use.free(), later)) {
                     uses.add(use);
                 }
-            });
-            boolean isHidden = uses.stream()
-                    .anyMatch(use -> names.of(use.symbol()) != null
-                            && reception(use.symbol()) == null
-                            && use.arguments().contains(variable));
-            return isHidden ? List.of() : uses;
+                int position = use.arguments().indexOf(variable);
+                if (position >= 0 && names.of(use.symbol()) != null) {
+                    if (places(use.symbol(), position).isEmpty()) {
+                        return new Subjects(List.of(), Set.of(), false);
+                    }
+                    inner.addAll(places(use.symbol(), position));
+                } else if (position >= 0) {
+                    isKey = false;
+                }
+            }
+            return new Subjects(uses, inner, isKey && !inner.isEmpty());
         });
+    }
+
+    /** The places at which this argument of the function stands, also inside the binder that the function names. */
+    Set<Place> places(Symbol symbol, int index) {
+        Function function = (Function) symbol;
+        Place own = new Place(round(function), index);
+        Set<Place> known = places.get(own);
+        if (known == null) {
+            NamedBinder named = names.of(function);
+            known = new LinkedHashSet<>();
+            if (named == null && function.parameters().size() > 1 && function.role() != Role.SKOLEM) {
+                known.add(kind(own));
+            }
+            if (named != null) {
+                for (Apply use : applications(named.body())) {
+                    int position = use.arguments().indexOf(named.parameters().get(index));
+                    if (position >= 0) {
+                        known.addAll(places(use.symbol(), position));
+                    }
+                }
+            }
+            places.put(own, known);
+        }
+        return known;
+    }
+
+    private static List<Apply> applications(Term term) {
+        List<Apply> uses = new ArrayList<>();
+        Rewriting.visit(term, part -> {
+            if (part instanceof Apply use && use.symbol() instanceof Function) {
+                uses.add(use);
+            }
+        });
+        return uses;
+    }
+
+    /** Whether at least two of the sides are quorums, and not complements or fixed groups such as the honest processes. */
+    boolean isClosing(List<Schemes.Side> sides) {
+        return sides.stream()
+                        .filter(side -> side.isInside() && !isFixed(side.count()))
+                        .count()
+                > 1;
+    }
+
+    private boolean isFixed(NamedBinder count) {
+        Set<Function> functions = new HashSet<>();
+        collect(count.body(), functions, true);
+        return reception(count.name()) == null
+                && functions.stream().noneMatch(it -> it.role() == Role.STATE || it.role() == Role.STATE_PRIMED);
+    }
+
+    /** The place that stands for all those that definitions fill with the same variable, as the keys of a map before and after. */
+    private Place kind(Place place) {
+        Place next = sameKind.get(place);
+        return next == null ? place : kind(next);
+    }
+
+    private void noteKinds(NamedBinder named) {
+        Map<Term, Place> first = new HashMap<>();
+        for (Apply use : applications(named.body())) {
+            Function function = (Function) use.symbol();
+            for (int i = 1; i < use.arity() && function.role() != Role.HEARD && function.role() != Role.NAME; i++) {
+                Place own = kind(new Place(function, i));
+                Place other =
+                        use.argument(i) instanceof Var ? kind(first.computeIfAbsent(use.argument(i), any -> own)) : own;
+                if (!other.equals(own)) {
+                    sameKind.put(own, other);
+                }
+            }
+        }
+    }
+
+    /** The argument of a name that is a key in its binder; -1 if there is none. */
+    int key(NamedBinder named) {
+        for (int i = 0; i < named.parameters().size(); i++) {
+            if (places(named.name(), i).stream()
+                            .anyMatch(it -> it.index() > 0 && it.function().role() != Role.HEARD)
+                    && (reception(named.name()) == null
+                            || places(named.name(), i).stream()
+                                    .noneMatch(it -> it.function().role() == Role.HEARD))) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    boolean isOfGoal(Function name) {
+        return ofGoal.contains(name);
     }
 
     /** Whether the goal or a definition has the name, and not only other hypotheses. */
@@ -149,7 +255,7 @@ final class Problem {
     }
 
     /** Whether a hypothesis that is no definition speaks of the function outside counts. */
-    boolean isConstrained(Symbol function) {
+    boolean isConstrained(Object function) {
         return constrained.contains(function);
     }
 

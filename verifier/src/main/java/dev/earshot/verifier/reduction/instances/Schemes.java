@@ -45,7 +45,7 @@ final class Schemes {
 
     private final BinderNames names;
     private final Map<Key, Scheme> made = new HashMap<>();
-    private final Map<Symbol, Integer> overlaps = new HashMap<>();
+    private final Map<Symbol, List<Side>> overlaps = new HashMap<>();
     private final Map<Symbol, Integer> places = new HashMap<>();
     private final Map<Symbol, NamedBinder> witnessed = new HashMap<>();
 
@@ -163,7 +163,7 @@ final class Schemes {
         List<Var> variables = Stream.concat(parameters.stream().flatMap(List::stream), singles.stream())
                 .toList();
         Function function = names.fresh("common", variables, Sort.PID, Role.SKOLEM);
-        overlaps.put(function, sides.size() + points);
+        overlaps.put(function, sides);
         Term common = apply(function, List.<Term>copyOf(variables));
         Term total = integer(points);
         List<Term> memberships = new ArrayList<>();
@@ -220,9 +220,9 @@ final class Schemes {
         return places.getOrDefault(witness, 0);
     }
 
-    /** How many sets meet in what the symbol gives; 0 if it is not of an {@link #overlap}. */
-    int setsMeetingIn(Symbol symbol) {
-        return overlaps.getOrDefault(symbol, 0);
+    /** The sets that meet in what the symbol gives; none if it is not of an {@link #overlap}. */
+    List<Side> sidesMeetingIn(Symbol symbol) {
+        return overlaps.getOrDefault(symbol, List.of());
     }
 
     private Scheme ofRing(List<Var> variables, RingPositionLemma lemma, Term subject) {

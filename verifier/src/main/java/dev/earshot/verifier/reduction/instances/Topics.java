@@ -2,6 +2,7 @@ package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,31 +49,37 @@ final class Topics {
     /** A reason has this ground application. */
     void raise(Apply use) {
         raise(cell(use, Binding.NONE));
-        raise(mailbox(use, Binding.NONE));
+        for (int i = 0; i < use.arity(); i++) {
+            for (Problem.Place place : problem.places(use.symbol(), i)) {
+                raise(new Cell(place, valuation.of(use.argument(i))));
+            }
+        }
     }
 
     /**
-     * Does the work once a reason speaks of one of these applications, and else much later.
+     * Does the work once a reason speaks of one of the subjects, and else much later.
      *
      * @param delay what the work costs more than that reason
      */
-    void whenRaised(List<Apply> uses, Binding binding, int delay, Runnable work) {
+    void whenRaised(Problem.Subjects subjects, Binding binding, Term individual, int delay, Runnable work) {
         List<Cell> cells = new ArrayList<>();
-        for (Apply use : uses) {
-            Cell mailbox = problem.names.of(use.symbol()) == null ? null : mailbox(use, binding);
-            Cell cell = mailbox == null ? cell(use, binding) : mailbox;
+        subjects.places().forEach(place -> cells.add(new Cell(place, valuation.of(individual))));
+        for (Apply use : subjects.uses()) {
+            Cell cell = cell(use, binding);
+            if (cell != null) {
+                cells.add(cell);
+            }
+        }
+        for (Cell cell : cells) {
             if (raised.contains(cell)) {
                 agenda.at(agenda.cost() + delay, work);
                 return;
-            }
-            if (cell != null) {
-                cells.add(cell);
             }
         }
         Once once = new Once(() -> agenda.at(agenda.cost() + delay, work));
         cells.forEach(
                 cell -> waiting.computeIfAbsent(cell, any -> new ArrayList<>()).add(once));
-        agenda.at(agenda.cost() + Costs.UNMENTIONED, once);
+        agenda.at(agenda.cost() + Costs.OFF_TOPIC, once);
     }
 
     /** The mailbox that the application looks into; null if there is none. */

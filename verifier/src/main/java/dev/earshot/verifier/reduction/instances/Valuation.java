@@ -85,7 +85,7 @@ final class Valuation {
     @Nullable
     Apply representative(Apply use, Binding binding) {
         Cell cell = cell(use, binding);
-        return cell == null ? null : occupant(cell);
+        return cell == null ? null : occupant(use.symbol(), cell);
     }
 
     private long lookedUp(Apply use, Binding binding) {
@@ -93,7 +93,7 @@ final class Valuation {
         if (cell == null) {
             return OPEN;
         }
-        Apply ground = occupant(cell);
+        Apply ground = occupant(use.symbol(), cell);
         long value = ground != null ? of(ground) : guesses.getOrDefault(cell, OPEN);
         misses += value == OPEN && problem.isFree((Function) use.symbol()) ? 1 : 0;
         return value;
@@ -112,9 +112,9 @@ final class Valuation {
         return new Cell(use.symbol(), arguments);
     }
 
-    private @Nullable Apply occupant(Cell cell) {
-        if (indexed.add(cell.function())) {
-            for (Apply use : instances.applications(cell.function())) {
+    private @Nullable Apply occupant(Symbol function, Cell cell) {
+        if (indexed.add(function)) {
+            for (Apply use : instances.applications(function)) {
                 Cell own = cell(use, Binding.NONE);
                 if (own != null) {
                     cells.merge(own, use, this::cheaper);

@@ -49,6 +49,7 @@ public record ProofStrategy(
                     .normalised()
                     .with(EncodingFeature.LARGE_SETS),
             new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
+            byModels(Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
             new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .onlyFor(StrategyApplicability.COUNTS),
