@@ -50,15 +50,19 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Whether an open obligation is false of its own round, so that an invariant may close it, or divide its proof. None
-     * helps where the prover fails on a single round.
+     * Whether an open obligation is false of its own round, or may be, so that an invariant may close it or divide its
+     * proof. None helps where the prover fails on a single round that holds in small groups.
      */
     static boolean mayHelp(ObligationDecisions decisions) {
         return decisions.byObligation().entrySet().stream()
-                .anyMatch(each -> each.getKey().restsOnInvariants()
-                        && (each.getValue().outcome().orElse(null) instanceof Outcome.Refuted
-                                || (each.getValue().composed().isPresent()
-                                        && each.getValue().outcome().orElse(null) instanceof Outcome.Unknown)));
+                .anyMatch(each -> each.getKey().restsOnInvariants() && mayHelp(each.getValue()));
+    }
+
+    private static boolean mayHelp(ObligationDecision decision) {
+        Outcome outcome = decision.outcome().orElse(null);
+        boolean mayBeFalse = decision.composed().isPresent()
+                || decision.smallGroups() == ObligationDecision.InSmallGroups.HOLDS_WHERE_SEARCHED;
+        return outcome instanceof Outcome.Refuted || (outcome instanceof Outcome.Unknown && mayBeFalse);
     }
 
     /**
@@ -91,9 +95,10 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         progress.tell(progress.with(List.of(), List.of()));
         InvariantSearch.InferenceResult found;
         try {
-            Session session = new Session(system, prover, stated.session.groups());
+            Session session = stated.session.about(system, prover);
+            InvariantSearch.Reserved reserved = new InvariantSearch.Reserved(taken(stated), proved(decided));
             found = DeepStack.call(() -> InvariantSearch.run(
-                    stated.protocol, stated.instances::among, session, prover, taken(stated), effort, progress));
+                    stated.protocol, stated.instances::among, session, prover, reserved, effort, progress));
         } catch (RuntimeException e) {
             // the verdicts from the stated invariants do not depend on the search
             return unchanged("the search for invariants failed; please report it with the algorithm: " + e);
@@ -150,10 +155,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
         ObligationContext<P> stronger = stated.with(lemmas);
         ObligationDecisions decided = stronger.proofs(stronger.prover).decide(Set.of());
-        Set<String> wereProved = before.byObligation().values().stream()
-                .filter(ObligationDecision::isProved)
-                .map(each -> each.report().name())
-                .collect(Collectors.toSet());
+        Set<String> wereProved = proved(before);
         for (Map.Entry<ProofObligation, ObligationDecision> each :
                 decided.byObligation().entrySet()) {
             if (!each.getValue().isProved()
@@ -167,6 +169,14 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         return decided.areProved()
                 ? new SystemProofs<>(stronger, decided)
                 : new SystemProofs<>(stronger, decided, open, notes);
+    }
+
+    /** The names of the obligations that are proved. */
+    private static Set<String> proved(ObligationDecisions decisions) {
+        return decisions.byObligation().values().stream()
+                .filter(ObligationDecision::isProved)
+                .map(each -> each.report().name())
+                .collect(Collectors.toSet());
     }
 
     /** Induction is unsound for a formula about heard-of sets or the next state, as these change their meaning. */

@@ -106,7 +106,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
         this.lemmas = lemmas;
         this.system = lemmas.addedTo(stated.system);
         this.prover = scheduler.prover(options.proving());
-        this.session = new Session(system, prover, stated.session.groups());
+        this.session = stated.session.about(system, prover);
         this.obligations = session.proofObligations();
     }
 
@@ -180,7 +180,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
 
     private ObligationProver proofs(Prover with, BiConsumer<ProofObligation, ObligationReport> told) {
         return new ObligationProver(
-                new Session(system, with, session.groups()),
+                session.about(system, with),
                 with,
                 obligations,
                 options,

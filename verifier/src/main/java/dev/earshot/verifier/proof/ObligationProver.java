@@ -359,6 +359,13 @@ public final class ObligationProver {
     /** Tries the obligation's own round, and then, where that has not settled it, its composed form. */
     private ObligationDecision prove(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, long start) {
+        Optional<ObligationDecision> remembered = session.memory().isEmpty()
+                ? Optional.empty()
+                : fromMemory(new Form(obligation), patience, budget, start)
+                        .or(() -> composed(obligation).flatMap(form -> fromMemory(form, patience, budget, start)));
+        if (remembered.isPresent()) {
+            return remembered.get();
+        }
         if (boundedCheck.composed(obligation).isPresent()) {
             return proveComposed(obligation, patience, budget, start);
         }
@@ -380,6 +387,19 @@ public final class ObligationProver {
             return decision(form, composed, patience, budget, requests, start);
         }
         return decision(own, attempt, patience, budget, requests, start);
+    }
+
+    /** The proof that the search for invariants has found from fewer hypotheses, unless a small group refutes the form. */
+    private Optional<ObligationDecision> fromMemory(
+            Form form, Patience patience, LongAttemptBudget budget, long start) {
+        ProofObligation asked = form.asked();
+        return Optional.of(asked.alternatives())
+                .filter(alternatives -> alternatives.size() == 1 && asked.kind() != Obligation.Kind.POSSIBLE)
+                .flatMap(alternatives -> session.memory().recalled(alternatives.get(0)))
+                .filter(any ->
+                        boundedCheck.small(asked).flatMap(SmallGroups::refuted).isEmpty())
+                .map(proof -> new Attempt(proof, 0, proof.effort(), false))
+                .map(attempt -> decision(form, attempt, patience, budget, budget.requests(), start));
     }
 
     private ObligationDecision proveComposed(

@@ -44,6 +44,7 @@ public final class Session {
     private final RoundSystem system;
     private final Prover prover;
     private final SmallestGroups groups;
+    private final ProofMemory memory;
     private final ComposedObligations composed;
     /** By what is claimed. */
     private final Map<Term, List<Known>> known = new HashMap<>();
@@ -78,10 +79,35 @@ public final class Session {
      */
     @Internal
     public Session(RoundSystem system, Prover prover, SmallestGroups groups) {
+        this(system, prover, groups, new ProofMemory());
+    }
+
+    private Session(RoundSystem system, Prover prover, SmallestGroups groups, ProofMemory memory) {
+        this.memory = memory;
         this.system = system;
         this.prover = prover;
         this.groups = groups;
         this.composed = new ComposedObligations(system);
+    }
+
+    /**
+     * Questions about the algorithm with other claims or by another prover, with the same groups and memory.
+     *
+     * @hidden
+     */
+    @Internal
+    public Session about(RoundSystem other, Prover by) {
+        return new Session(other, by, groups, memory);
+    }
+
+    /**
+     * The proofs that the search for invariants has found.
+     *
+     * @hidden
+     */
+    @Internal
+    public ProofMemory memory() {
+        return memory;
     }
 
     /** The algorithm. */

@@ -299,7 +299,7 @@ public final class Prover {
     }
 
     IncrementalModelFinder among(int n, Sequent vocabulary) {
-        return new IncrementalModelFinder(z3, n, vocabulary, settings.finite().perCheck() / (3 * BRIEF));
+        return new IncrementalModelFinder(z3, n, vocabulary, settings.finite().perCheck() / BRIEF);
     }
 
     private static List<String> labels(Sequent sequent) {

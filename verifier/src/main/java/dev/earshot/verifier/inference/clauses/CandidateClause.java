@@ -16,8 +16,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -69,45 +67,6 @@ public final class CandidateClause {
             }
         }
         return true;
-    }
-
-    /** The disjuncts as texts, once as they are and once with p and q exchanged. */
-    public static final class Shape {
-        private final Set<String> disjuncts;
-        private final Set<String> mirrored;
-        private final List<Count> counts;
-
-        private Shape(List<Term> disjuncts, List<Count> counts) {
-            this.disjuncts =
-                    disjuncts.stream().map(it -> key(it, ClauseGrammar.P)).collect(Collectors.toSet());
-            this.mirrored =
-                    disjuncts.stream().map(it -> key(it, ClauseGrammar.Q)).collect(Collectors.toSet());
-            this.counts = counts;
-        }
-
-        /** Unlike that of clauses, this test looks into guards and compares thresholds. */
-        public boolean subsumes(Shape other, ClauseGrammar grammar) {
-            if (counts.isEmpty()) {
-                return other.disjuncts.containsAll(disjuncts) || other.disjuncts.containsAll(mirrored);
-            }
-            return other.disjuncts.containsAll(disjuncts)
-                    && counts.stream()
-                            .allMatch(strong -> other.counts.stream().anyMatch(weak -> implies(strong, weak, grammar)));
-        }
-
-        private static boolean implies(Count strong, Count weak, ClauseGrammar grammar) {
-            return strong.implies(weak)
-                    || (strong instanceof Count.Quorum one
-                            && weak instanceof Count.Quorum other
-                            && one.either() == other.either()
-                            && one.second() == other.second()
-                            && (one.first() == other.first() || other.isSimple())
-                            && grammar.isAsHigh(one.threshold(), other.threshold()));
-        }
-    }
-
-    public Shape shape(ClauseGrammar grammar) {
-        return new Shape(disjunction(grammar).operands(Operator.OR), List.of(counts));
     }
 
     private Term disjunction(ClauseGrammar grammar) {

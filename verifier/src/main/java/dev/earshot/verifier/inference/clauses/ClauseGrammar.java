@@ -442,11 +442,6 @@ public final class ClauseGrammar {
         return clauses;
     }
 
-    /** Whether the one threshold takes at least as many processes as the other, in each group that was seen. */
-    boolean isAsHigh(int one, int other) {
-        return one == other || leastCounts.values().stream().allMatch(least -> least[one] >= least[other]);
-    }
-
     /** How many thresholds are reached without some process, in a group with these parameters. */
     public long properQuorums(int n, Map<String, Integer> values) {
         Structure.Builder group = Structure.of(n);

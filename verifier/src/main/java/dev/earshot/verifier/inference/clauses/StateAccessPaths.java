@@ -272,7 +272,7 @@ public final class StateAccessPaths {
     }
 
     /** That all parts exist which the term reads of its free variables. */
-    Term guard(Term term) {
+    public Term guard(Term term) {
         List<Term> guards = new ArrayList<>();
         if (term instanceof Apply apply) {
             apply.arguments().forEach(argument -> guards.add(guard(argument)));

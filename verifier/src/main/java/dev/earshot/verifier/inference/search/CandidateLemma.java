@@ -2,8 +2,10 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
@@ -13,8 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A formula that may be an invariant: a clause, or one of the author's properties. */
 final class CandidateLemma {
@@ -45,6 +49,8 @@ final class CandidateLemma {
     /** For each point, how many examples it has passed. */
     private final Map<Integer, Integer> passed = new HashMap<>();
 
+    private @Nullable List<Function> fields;
+
     CandidateLemma(CandidateClause clause, Term term, double cost) {
         this.clause = Optional.of(clause);
         this.property = Optional.empty();
@@ -74,6 +80,21 @@ final class CandidateLemma {
 
     CandidateClause clause() {
         return clause.orElseThrow();
+    }
+
+    /** Whether its clause is false in one of the views. A property has no clause, and excludes none. */
+    boolean excludes(List<LiteralValuation> views) {
+        return clause.isPresent() && clause.get().excludes(views);
+    }
+
+    /** Whether these symbols have all the fields that its clause reads, now or initially. */
+    boolean speaksOnlyOf(Set<Function> symbols) {
+        if (fields == null) {
+            fields = Rewriting.functions(readings.apply(0)).stream()
+                    .filter(it -> it.role() == Role.STATE || it.role() == Role.INITIAL)
+                    .toList();
+        }
+        return symbols.containsAll(fields);
     }
 
     void reject(int point) {

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The counterexamples to one goal, the lemmas that exclude some of them, and a cheap choice that excludes all. */
@@ -18,7 +18,7 @@ final class CounterexampleCover {
         final CandidateLemma lemma;
         final double price;
         final BitSet excluded = new BitSet();
-        /** The share of the counterexamples to earlier goals that it excludes; breaks ties. */
+        /** From 0 to 1; breaks ties. */
         final double strength;
 
         Candidate(CandidateLemma lemma, double price, double strength) {
@@ -34,17 +34,8 @@ final class CounterexampleCover {
         }
     }
 
-    private final List<List<LiteralValuation>> earlier;
     private final List<List<LiteralValuation>> states = new ArrayList<>();
     private final Map<CandidateLemma, Candidate> candidates = new LinkedHashMap<>();
-
-    CounterexampleCover(List<List<LiteralValuation>> earlier) {
-        this.earlier = List.copyOf(earlier);
-    }
-
-    int states() {
-        return states.size();
-    }
 
     int candidates() {
         return candidates.size();
@@ -63,21 +54,32 @@ final class CounterexampleCover {
         return excluding;
     }
 
-    void offer(CandidateLemma lemma, double price) {
-        CandidateClause clause = lemma.clause();
-        Candidate candidate = new Candidate(
-                lemma, price, earlier.stream().filter(clause::excludes).count() / (earlier.size() + 1.0));
-        IntStream.range(0, states.size())
-                .filter(i -> clause.excludes(states.get(i)))
-                .forEach(candidate.excluded::set);
-        candidates.putIfAbsent(lemma, candidate);
+    /** Makes the lemma a candidate, unless it is one. */
+    void offer(CandidateLemma lemma, double price, double strength) {
+        candidates.computeIfAbsent(lemma, any -> {
+            Candidate candidate = new Candidate(lemma, price, strength);
+            candidate.excluded.or(excludedBy(lemma));
+            return candidate;
+        });
     }
 
-    /** A greedy choice, the most useful first, for the counterexamples that the fixed lemmas leave. */
-    List<CandidateLemma> choice(List<CandidateLemma> fixed) {
+    void retain(Predicate<CandidateLemma> isWelcome) {
+        candidates.keySet().removeIf(isWelcome.negate());
+    }
+
+    private BitSet excludedBy(CandidateLemma lemma) {
+        BitSet excluded = new BitSet();
+        IntStream.range(0, states.size())
+                .filter(i -> lemma.excludes(states.get(i)))
+                .forEach(excluded::set);
+        return excluded;
+    }
+
+    /** A greedy choice, the most useful first, for the counterexamples that the given lemmas leave. */
+    List<CandidateLemma> choice(List<CandidateLemma> given) {
         BitSet wanted = new BitSet();
         candidates.values().forEach(each -> wanted.or(each.excluded));
-        fixed.forEach(lemma -> wanted.andNot(Objects.requireNonNull(candidates.get(lemma)).excluded));
+        given.forEach(lemma -> wanted.andNot(excludedBy(lemma)));
         List<Candidate> chosen = new ArrayList<>();
         BitSet left = (BitSet) wanted.clone();
         while (!left.isEmpty()) {

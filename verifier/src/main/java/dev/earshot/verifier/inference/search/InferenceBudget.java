@@ -36,9 +36,13 @@ final class InferenceBudget {
         this.isCancelled = isCancelled;
     }
 
-    /** Keeps a quarter of what is left for later goals. */
-    void startGoal() {
-        limit = units - Math.max(0, units - spent) / 4;
+    /**
+     * Limits the next goal, and keeps a quarter of what is left for later ones.
+     *
+     * @param share the most that it gets of the whole budget
+     */
+    void startGoal(double share) {
+        limit = Math.min(spent + (long) (share * units), units - Math.max(0, units - spent) / 4);
     }
 
     long spent() {

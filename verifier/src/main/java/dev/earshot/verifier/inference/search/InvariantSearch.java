@@ -38,12 +38,15 @@ import java.util.stream.Stream;
 /** The whole search for the invariants that a protocol lacks. Its result is not trusted. */
 public final class InvariantSearch {
     /** The usual budget, in units of effort. */
-    public static final long EFFORT = 120_000_000;
+    public static final long EFFORT = 80_000_000;
 
     /** In smaller groups no quorum differs from all processes. */
     private static final int FIRST_GROUP = 3;
 
     private static final int LAST_CHEAP_GROUP = 5;
+
+    private static final double SHARE_OF_TERMINATION = 0.5;
+    private static final double SHARE_AFTER_FAILURE = 0.125;
 
     /** Why a search has ended. */
     public enum StopReason {
@@ -114,23 +117,52 @@ public final class InvariantSearch {
         }
     }
 
+    /**
+     * What the search is to leave alone.
+     *
+     * @param names that the invariants must not have, besides those that the system states
+     * @param proved the names of the obligations that need no further invariant
+     */
+    public record Reserved(Set<String> names, Set<String> proved) {}
+
+    private final InductionGoals goals;
     private final InductionChecker induction;
+    private final GoalProver prover;
     private final ProofGraph graph;
     private final InferenceBudget budget;
     private final Set<String> closed = new LinkedHashSet<>();
     private final List<ProofObligation> failed = new ArrayList<>();
 
-    private InvariantSearch(InductionChecker induction, ProofGraph graph, InferenceBudget budget) {
+    private InvariantSearch(
+            InductionGoals goals,
+            InductionChecker induction,
+            GoalProver prover,
+            ProofGraph graph,
+            InferenceBudget budget) {
+        this.goals = goals;
         this.induction = induction;
+        this.prover = prover;
         this.graph = graph;
         this.budget = budget;
+    }
+
+    /** As the other {@code run}, where no obligation is known to be proved. */
+    public static <P extends RoundProcess<?, ?>> InferenceResult run(
+            Protocol<P> protocol,
+            IntFunction<List<Protocol<P>>> instances,
+            Session session,
+            Prover prover,
+            Set<String> reserved,
+            long effort,
+            InvariantSearchListener progress) {
+        return run(protocol, instances, session, prover, new Reserved(reserved, Set.of()), effort, progress);
     }
 
     /**
      * Invariants that carry as many claims as possible. The result depends on the arguments alone.
      *
      * @param instances the protocol with the parameters that are allowed among so many processes
-     * @param reserved names that the invariants must not have, besides those that the system states
+     * @param session its memory gets the proofs of the search
      * @param effort the budget; the last question to the solver may exceed it
      */
     public static <P extends RoundProcess<?, ?>> InferenceResult run(
@@ -138,7 +170,7 @@ public final class InvariantSearch {
             IntFunction<List<Protocol<P>>> instances,
             Session session,
             Prover prover,
-            Set<String> reserved,
+            Reserved reserved,
             long effort,
             InvariantSearchListener progress) {
         RoundSystem system = session.model();
@@ -148,28 +180,27 @@ public final class InvariantSearch {
         Map<Integer, List<Protocol<P>>> made = new HashMap<>();
         IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
         List<Integer> groups = groups(session, among, grammar);
-        ReachableStateSamples examples = new ReachableStateSamples(system, grammar, budget);
-        Stream.concat(groups.stream(), Stream.of(1, 2, 4, 5))
-                .distinct()
-                .forEach(n -> examples.include(n, among.apply(n)));
-        if (grammar.thresholds.stream()
-                .anyMatch(it ->
-                        Rewriting.contains(it, part -> part instanceof Apply apply && apply.is(Operator.DIV)))) {
-            // up to five processes, n / 3 is no more than one
-            examples.include(LiteralValuation.LARGEST_GROUP, among.apply(LiteralValuation.LARGEST_GROUP));
-        }
+        FieldCones cones = new FieldCones(system, parts);
+        ReachableStateSamples examples = new ReachableStateSamples(system, grammar, grammar.over(cones.live()), budget);
+        sampledGroups(groups, grammar).forEach(n -> examples.include(n, among.apply(n)));
+        InductionGoals goals = new InductionGoals(system.unguided());
+        int least = session.groups().least();
         try (InductionChecker induction =
-                new InductionChecker(session, prover, groups, grammar.landmarks.carried, budget)) {
-            SupportingLemmaFinder supporter = new SupportingLemmaFinder(grammar, examples, induction, budget);
-            SeedLemmas stock = new SeedLemmas(
-                    grammar, new ConjectureGenerator(system, parts, grammar), induction, examples, supporter);
-            ProofGraph graph = new ProofGraph(induction, examples, supporter, stock, progress);
-            InvariantSearch search = new InvariantSearch(induction, graph, budget);
+                new InductionChecker(goals, prover, groups, least, grammar.landmarks.carried, budget)) {
+            GoalProver forAll = new GoalProver(goals, prover, session.memory(), least, budget);
+            LemmaPool pool = new LemmaPool(
+                    grammar, new ConjectureGenerator(system, parts, grammar), goals.points, examples, budget);
+            LemmaRefuter refuter = new LemmaRefuter(goals.system, grammar, induction, examples);
+            SupportingLemmaFinder supporter =
+                    new SupportingLemmaFinder(grammar, examples, induction, refuter, pool, cones, budget);
+            ProofGraph graph = new ProofGraph(goals, induction, forAll, examples, supporter, pool, cones, progress);
+            InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget);
             Set<String> taken = FoundNames.taken(system);
-            taken.addAll(reserved);
+            taken.addAll(reserved.names());
             StopReason ending = groups.isEmpty()
                     ? StopReason.STUCK
-                    : search.pursueAll(progress, () -> new SpecStatementWriter(protocol, parts, taken));
+                    : search.pursueAll(
+                            reserved.proved(), progress, () -> new SpecStatementWriter(protocol, parts, taken));
             if (prover.isCancelled() || ending == StopReason.REFUTED) {
                 return new InferenceResult(
                         prover.isCancelled() ? StopReason.CANCELLED : ending,
@@ -183,7 +214,7 @@ public final class InvariantSearch {
                         budget.spent());
             }
             SpecStatementWriter statements = new SpecStatementWriter(protocol, parts, taken);
-            ProgramPoints points = induction.points;
+            ProgramPoints points = goals.points;
             List<Invariant> invariants = statements.of(graph.proved(point -> !points.isGap(point)));
             RoundSystem stronger =
                     system.withFound(invariants.stream().map(Invariant::claim).toList());
@@ -196,11 +227,21 @@ public final class InvariantSearch {
                     statements.steps(graph.proved(points::isGap), points),
                     search.closed,
                     open,
-                    supporter.candidates(),
+                    pool.size(),
                     examples.states(),
                     supporter.counterexamples(),
                     budget.spent());
         }
+    }
+
+    private static List<Integer> sampledGroups(List<Integer> groups, ClauseGrammar grammar) {
+        // up to five processes, n / 3 is no more than one
+        boolean divides = grammar.thresholds.stream()
+                .anyMatch(it -> Rewriting.contains(it, part -> part instanceof Apply apply && apply.is(Operator.DIV)));
+        return Stream.of(groups, List.of(1, 2, 4, 5), divides ? List.of(LiteralValuation.LARGEST_GROUP) : groups)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** Two small groups. If possible, the first allows every parameter to be positive, so that it has faults, and no threshold there takes all processes. */
@@ -226,23 +267,25 @@ public final class InvariantSearch {
                 .toList();
     }
 
-    private StopReason pursueAll(InvariantSearchListener listener, Supplier<SpecStatementWriter> naming) {
+    private StopReason pursueAll(
+            Set<String> proved, InvariantSearchListener listener, Supplier<SpecStatementWriter> naming) {
         StopReason ending = StopReason.PROVED;
-        for (InductionChecker.TargetObligation wanted : induction.wanted.stream()
+        for (InductionGoals.TargetObligation wanted : goals.wanted.stream()
+                .filter(it -> !proved.contains(it.obligation().name()))
                 .sorted(Comparator.comparingInt(InvariantSearch::rank))
                 .toList()) {
             ProofObligation obligation = wanted.obligation();
             if (failed.stream().anyMatch(it -> it.claim().equals(obligation.claim()))) {
                 continue;
             }
-            budget.startGoal();
+            budget.startGoal(share(obligation));
             listener.pursues(obligation, budget::spent);
             try {
                 if (!pursue(wanted)) {
                     failed.add(obligation);
                     ending = ending == StopReason.PROVED ? StopReason.STUCK : ending;
                 } else if (closed.contains(obligation.name())) {
-                    ProgramPoints points = induction.points;
+                    ProgramPoints points = goals.points;
                     listener.closed(
                             obligation,
                             naming.get().of(graph.proved(point -> !points.isGap(point))),
@@ -262,8 +305,16 @@ public final class InvariantSearch {
         return ending;
     }
 
+    /** Once a claim is open, the author is waiting to hear of it. A termination is worth less than safety. */
+    private double share(ProofObligation obligation) {
+        if (!failed.isEmpty()) {
+            return SHARE_AFTER_FAILURE;
+        }
+        return obligation.kind() == Obligation.Kind.LINK ? SHARE_OF_TERMINATION : 1;
+    }
+
     /** What all proofs rest on comes first, then safety. */
-    private static int rank(InductionChecker.TargetObligation wanted) {
+    private static int rank(InductionGoals.TargetObligation wanted) {
         return switch (wanted.obligation().kind()) {
             case INITIAL, KEPT, DEFINED -> 0;
             case FOLLOWS -> 1;
@@ -273,27 +324,27 @@ public final class InvariantSearch {
     }
 
     /** Whether the obligation needs no lemma, or has got some. */
-    private boolean pursue(InductionChecker.TargetObligation wanted) {
+    private boolean pursue(InductionGoals.TargetObligation wanted) {
         ProofObligation obligation = wanted.obligation();
-        List<ProofGraphNode> ways = wanted.ways();
-        if (ways.stream()
-                .anyMatch(way -> obligation.kind() == Obligation.Kind.IN_RANGE
-                        ? induction.isEvident(way, List.of())
-                        : (induction.isHard(way) && induction.isEvident(way, List.of()))
-                                || (induction
-                                                .check(way, List.of())
-                                                .counterexample()
-                                                .isEmpty()
-                                        && (induction.isEvident(way, List.of())
-                                                || !induction.failsInAnotherGroup(way))))) {
+        if (wanted.ways().stream().anyMatch(way -> needsNoLemma(way, obligation))) {
             return true;
         }
-        boolean isClosed = ways.stream()
-                .filter(way -> Obligations.smallestGroup(way.sequent) == 1)
-                .anyMatch(way -> graph.close(way, obligation));
+        boolean isClosed = wanted.ways().stream()
+                .filter(way -> Obligations.smallestGroup(way.single.sequent()) == 1)
+                .anyMatch(way -> graph.close(goals.compose(way), obligation));
         if (isClosed) {
             closed.add(obligation.name());
         }
         return isClosed;
+    }
+
+    /** Whether the goal holds of its round alone, as far as small groups tell. No lemma helps where only the prover fails. */
+    private boolean needsNoLemma(ProofGraphNode goal, ProofObligation obligation) {
+        if (obligation.kind() == Obligation.Kind.IN_RANGE) {
+            return prover.proves(goal, List.of(), GoalProver.Attempt.GLANCE);
+        }
+        InductionChecker.Answer answer = induction.check(goal, List.of());
+        return answer.counterexample().isEmpty()
+                && (prover.proves(goal, List.of(), GoalProver.Attempt.GLANCE) || !induction.failsInAnotherGroup(goal));
     }
 }

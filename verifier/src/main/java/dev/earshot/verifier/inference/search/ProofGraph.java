@@ -1,9 +1,11 @@
 package dev.earshot.verifier.inference.search;
 
+import static dev.earshot.verifier.inference.search.SupportingLemmaFinder.joined;
+
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.inference.search.GoalProver.Attempt;
+import dev.earshot.verifier.inference.search.ProofGraphNode.Status;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -11,6 +13,7 @@ import dev.earshot.verifier.transition.StatedClaim;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,44 +25,93 @@ import java.util.stream.Stream;
 
 /**
  * Works backwards from the claims. Each goal gets lemmas that support it, and each lemma the goal that the preceding
- * round establishes it. A lemma whose goal fails is rejected, and the goals that rested on it are open again. When no
+ * rounds establish it. A lemma whose goal fails is rejected, and the goals that rested on it are open again. When no
  * goal is open in small groups, each is proved for every n.
+ *
+ * <p>A goal is first composed with the earlier rounds of its phase, so that its lemmas are about the start of a phase. If
+ * it holds in small groups and the prover cannot follow, it is cut: its last round stands alone, and gets lemmas about the
+ * start of that round.
  */
 final class ProofGraph {
     /** How often a claim gets other lemmas because the prover cannot follow. */
     private static final int RETRIES = 2;
 
-    /** How many conjectures the prover tries one by one. */
-    private static final int GUESSES = 4;
+    private static final int REJECTIONS_PER_BATCH = 3;
 
+    private final InductionGoals goals;
     private final InductionChecker induction;
+    private final GoalProver prover;
     private final ReachableStateSamples examples;
     private final SupportingLemmaFinder supporter;
+    private final LemmaPool pool;
+    private final FieldCones cones;
     private final InvariantSearchListener progress;
     private final List<CandidateLemma> properties;
-    private final Map<CandidateLemma.AtPoint, List<ProofGraphNode>> goals = new HashMap<>();
+    private final Map<CandidateLemma.AtPoint, List<ProofGraphNode>> nodes = new HashMap<>();
     /** The lemmas of the proofs that are finished. */
     private final Set<CandidateLemma.AtPoint> proved = new LinkedHashSet<>();
-
-    private final SeedLemmas stock;
 
     /** A conjecture is probably true, so it gets the prover's long attempts, until those have failed once. */
     private boolean isPatient = true;
 
+    private int rejections;
+
+    /** What one obligation rests on besides the finished proofs. */
+    private final class Closure {
+        final Set<CandidateLemma.AtPoint> lemmas = new LinkedHashSet<>();
+        final List<ProofGraphNode> goals = new ArrayList<>();
+
+        /** Reopens the goals that rest on a rejected lemma. */
+        Closure(ProofGraphNode root) {
+            collect(root);
+        }
+
+        private void collect(ProofGraphNode goal) {
+            if (!goal.support.stream().allMatch(ProofGraph.this::isPlausible)) {
+                goal.setbacks++;
+                goal.reopen();
+            }
+            goals.add(goal);
+            for (CandidateLemma.AtPoint lemma : goal.support) {
+                if (!proved.contains(lemma) && lemmas.add(lemma)) {
+                    nodes.computeIfAbsent(lemma, ProofGraph.this.goals::of).forEach(this::collect);
+                }
+            }
+        }
+
+        Optional<ProofGraphNode> first(Status status) {
+            return goals.stream().filter(it -> it.status == status).findFirst();
+        }
+
+        /** The lemmas that the goal may assume at no further cost. */
+        List<CandidateLemma.AtPoint> free(ProofGraphNode goal) {
+            return Stream.concat(proved.stream(), lemmas.stream())
+                    .filter(it -> it.point() == goal.form.round() || it.point() == goal.form.point())
+                    .filter(it -> !goal.unhelpful.contains(it.lemma()))
+                    .toList();
+        }
+    }
+
     ProofGraph(
+            InductionGoals goals,
             InductionChecker induction,
+            GoalProver prover,
             ReachableStateSamples examples,
             SupportingLemmaFinder supporter,
-            SeedLemmas stock,
+            LemmaPool pool,
+            FieldCones cones,
             InvariantSearchListener progress) {
+        this.goals = goals;
         this.induction = induction;
+        this.prover = prover;
         this.examples = examples;
         this.supporter = supporter;
-        this.stock = stock;
+        this.pool = pool;
+        this.cones = cones;
         this.progress = progress;
-        this.properties = induction.system.claims().stream()
+        this.properties = goals.system.claims().stream()
                 .filter(ProofGraph::isProperty)
-                .map(it -> new CandidateLemma(it, induction.rounds()))
+                .map(it -> new CandidateLemma(it, goals.rounds()))
                 .toList();
     }
 
@@ -77,14 +129,7 @@ final class ProofGraph {
                         properties.stream()
                                 .flatMap(it -> it.property.orElseThrow().at(round).stream())
                                 .map(StatedClaim.At::formula),
-                        SupportingLemmaFinder.at(stock.basicsSoFar(), round).stream()
-                                .map(CandidateLemma.AtPoint::term))
-                .toList();
-    }
-
-    private List<CandidateLemma.AtPoint> basics(int round) {
-        return SupportingLemmaFinder.at(stock.basics(), round).stream()
-                .filter(this::isPlausible)
+                        pool.basicsSoFar(round).stream().map(CandidateLemma.AtPoint::term))
                 .toList();
     }
 
@@ -94,209 +139,212 @@ final class ProofGraph {
 
     /** Whether the goal was proved for every n, with all lemmas that it rests on. */
     boolean close(ProofGraphNode root, ProofObligation obligation) {
+        boolean isPruned = false;
         while (true) {
-            Set<CandidateLemma.AtPoint> used = new LinkedHashSet<>();
-            List<ProofGraphNode> all = new ArrayList<>();
-            collect(root, used, all);
-            Optional<ProofGraphNode> next = all.stream()
-                    .filter(it -> it.status != ProofGraphNode.Status.PROVED)
-                    .min(Comparator.comparing(it -> it.status));
+            Closure closure = new Closure(root);
+            Optional<ProofGraphNode> open = closure.first(Status.OPEN);
+            if (open.isEmpty() && !isPruned) {
+                isPruned = !prune(closure);
+                continue;
+            }
+            Optional<ProofGraphNode> next = open.or(() -> closure.first(Status.SUPPORTED));
             if (next.isEmpty()) {
-                proved.addAll(used);
+                proved.addAll(closure.lemmas);
                 return true;
             }
             ProofGraphNode goal = next.get();
+            isPruned &= open.isEmpty();
             progress.at(
-                    (int) all.stream().filter(it -> it.status != goal.status).count(),
-                    all.size(),
+                    (int) closure.goals.stream()
+                            .filter(it -> it.status != goal.status)
+                            .count(),
+                    closure.goals.size(),
                     "a step of inferring invariants for " + obligation.claim());
             boolean isOverflow = goal.equals(root) && obligation.kind() == Obligation.Kind.IN_RANGE;
             if (isOverflow
-                    ? proveFrom(goal, known(goal, used))
-                    : goal.status == ProofGraphNode.Status.OPEN ? support(goal, used) : prove(goal, used)) {
+                    ? proveInRange(goal, closure)
+                    : open.isPresent() ? support(goal, closure) : prove(goal, closure)) {
                 continue;
             }
-            if (goal.keeps.isEmpty()) {
+            if (goal.keeps.isEmpty() || !reject(goal.keeps.get(), obligation)) {
                 return false;
             }
-            CandidateLemma failed = goal.keeps.get().lemma();
-            failed.reject(goal.keeps.get().point());
-            if (!induction.points.isGap(goal.keeps.get().point())
-                    && stock.basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
-                // to establish it anew in each phase takes lemmas that merely restate it
-                IntStream.range(0, induction.rounds()).forEach(failed::reject);
-            }
-            if (failed.property
-                    .filter(it -> it.name().equals(obligation.claim()))
-                    .isPresent()) {
-                return false;
-            }
-            // it may be false in a state that no run has reached yet
+        }
+    }
+
+    /** Gives up a lemma, and tells whether the obligation may be proved without it. */
+    private boolean reject(CandidateLemma.AtPoint failed, ProofObligation obligation) {
+        CandidateLemma lemma = failed.lemma();
+        boolean isRefuted = !isPlausible(failed);
+        lemma.reject(failed.point());
+        if (!isRefuted && !goals.points.isGap(failed.point()) && !pool.isBasic(lemma)) {
+            // to establish it anew in each phase takes lemmas that merely restate it
+            IntStream.range(0, goals.rounds()).forEach(lemma::reject);
+        }
+        if (lemma.property.filter(it -> it.name().equals(obligation.claim())).isPresent()) {
+            return false;
+        }
+        if (++rejections % REJECTIONS_PER_BATCH == 0) {
+            // these may be false in states that no run has reached yet
             examples.extend();
         }
+        return true;
     }
 
-    private void collect(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used, List<ProofGraphNode> all) {
-        if (!goal.support.stream().allMatch(this::isPlausible)) {
-            goal.setbacks++;
-            goal.reopen();
-        }
-        all.add(goal);
-        for (CandidateLemma.AtPoint lemma : goal.support) {
-            if (!proved.contains(lemma) && used.add(lemma)) {
-                goals.computeIfAbsent(lemma, induction::goalsOf).forEach(each -> collect(each, used, all));
+    /** Drops one lemma whose uses the others can take over, and tells whether there was one. */
+    private boolean prune(Closure closure) {
+        List<CandidateLemma.AtPoint> costliestFirst = closure.lemmas.stream()
+                .filter(it -> it.lemma().property.isEmpty())
+                .sorted(Comparator.comparingDouble(it -> -it.lemma().cost))
+                .toList();
+        for (CandidateLemma.AtPoint lemma : costliestFirst) {
+            List<ProofGraphNode> users = closure.goals.stream()
+                    .filter(it -> it.support.contains(lemma) && !it.keeps.equals(Optional.of(lemma)))
+                    .toList();
+            Map<ProofGraphNode, List<CandidateLemma.AtPoint>> others = new LinkedHashMap<>();
+            for (ProofGraphNode user : users) {
+                Optional<List<CandidateLemma.AtPoint>> other = user.status == Status.PROVED
+                        ? Optional.empty()
+                        : supporter.without(user, lemma, closure.free(user));
+                if (other.isEmpty()) {
+                    break;
+                }
+                others.put(user, other.get());
+            }
+            if (others.size() == users.size()) {
+                others.forEach((user, support) -> user.support = support);
+                return true;
             }
         }
+        return false;
     }
 
-    /** The lemmas that cost little or nothing more, the cheapest first. */
-    private List<CandidateLemma.AtPoint> known(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used) {
-        if (goal.round == ProofGraphNode.START) {
-            return List.of();
-        }
-        List<CandidateLemma.AtPoint> inUse =
-                Stream.concat(proved.stream(), used.stream()).toList();
-        Set<CandidateLemma.AtPoint> known = new LinkedHashSet<>(SupportingLemmaFinder.at(inUse, goal.round));
-        known.addAll(SupportingLemmaFinder.at(inUse, goal.point));
-        goal.keeps.ifPresent(kept -> known.add(supporter.placed(kept.lemma(), goal)));
-        known.addAll(basics(goal.round));
-        inUse.forEach(each -> known.add(each.lemma().at(goal.round)));
-        properties.forEach(each -> known.add(each.at(goal.round)));
-        return known.stream()
+    /** The lemmas that cost little more than those in use, the most welcome first. */
+    private List<CandidateLemma.AtPoint> likely(ProofGraphNode goal, Closure closure) {
+        int round = goal.form.round();
+        Set<Function> cone = cones.closed(goal);
+        List<CandidateLemma.AtPoint> likely = new ArrayList<>();
+        goal.keeps.ifPresent(kept -> likely.add(supporter.placed(kept.lemma(), goal.form)));
+        likely.addAll(pool.basics(round, cone));
+        Stream.concat(proved.stream(), closure.lemmas.stream())
+                .forEach(each -> likely.add(each.lemma().at(round)));
+        properties.forEach(each -> likely.add(each.at(round)));
+        return likely.stream()
+                .distinct()
                 .filter(each -> isPlausible(each) && !goal.unhelpful.contains(each.lemma()))
                 .toList();
     }
 
-    private boolean support(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used) {
-        if (!goal.isClaimed() && goal.groups.size() > 1 && goal.setbacks > RETRIES) {
+    private boolean support(ProofGraphNode goal, Closure closure) {
+        if (goal.form.isInitial() && goal.furtherGroups.isEmpty()) {
+            // the samples have initial states
+            goal.status = Status.SUPPORTED;
+            return true;
+        }
+        if (!goal.isClaimed() && !goal.furtherGroups.isEmpty() && goal.setbacks > RETRIES) {
             // most likely it is true of the first group only, and no run has shown that
             return false;
         }
-        List<CandidateLemma.AtPoint> known = known(goal, used);
-        List<CandidateLemma.AtPoint> free = known.stream()
-                .filter(each -> proved.contains(each)
-                        || used.contains(each)
-                        || goal.keeps
-                                .filter(kept -> kept.lemma().equals(each.lemma()))
-                                .isPresent())
-                .toList();
-        boolean isHard = induction.isHard(goal);
-        if (isHard && followsFromOneMore(goal, free)) {
-            return true;
-        }
-        Optional<List<CandidateLemma.AtPoint>> support =
-                supporter.support(goal, isEnough(goal, free) ? free : withConjectures(goal, known));
-        if (support.isPresent() && !isEnough(goal, support.get())) {
-            // the solver gave up, so only a proof can tell which lemmas are needed
-            return (!isHard && followsFromOneMore(goal, free))
-                    || proveFrom(
-                            goal,
-                            support.get().stream()
-                                    .filter(it -> free.contains(it)
-                                            || !it.counts()
-                                            || free.stream().noneMatch(CandidateLemma.AtPoint::counts))
-                                    .toList());
-        }
-        support.ifPresent(found -> {
-            goal.support = found;
-            goal.status =
-                    induction.isEvident(goal, found) ? ProofGraphNode.Status.PROVED : ProofGraphNode.Status.SUPPORTED;
-        });
-        if (goal.status == ProofGraphNode.Status.SUPPORTED) {
-            // what holds of a quorum often holds of all in a small group, which so hides the need to count
-            boolean mayLackCount = !isHard && goal.support.stream().noneMatch(CandidateLemma.AtPoint::counts);
-            if (!(mayLackCount && followsFromOneMore(goal, free)) && induction.failsInAnotherGroup(goal)) {
-                goal.reopen();
-            }
-        }
-        return support.isPresent();
-    }
-
-    /** Lets the prover choose the support: the lemmas in use, alone or with one conjecture that counts. */
-    private boolean followsFromOneMore(ProofGraphNode goal, List<CandidateLemma.AtPoint> free) {
-        if (goal.round == ProofGraphNode.START) {
+        List<CandidateLemma.AtPoint> free = closure.free(goal);
+        Optional<SupportingLemmaFinder.Support> found = supporter.support(goal, free, () -> likely(goal, closure));
+        if (found.isEmpty()) {
             return false;
         }
-        Set<Function> cone = induction.cone(goal);
-        Stream<List<CandidateLemma.AtPoint>> extended = conjectured(goal)
-                .filter(it -> it.counts() && !free.contains(it))
-                .filter(it -> Rewriting.functions(it.term()).stream()
-                        .allMatch(read ->
-                                cone.contains(read) || (read.role() != Role.STATE && read.role() != Role.INITIAL)))
-                .limit(GUESSES)
-                .map(it -> Stream.concat(free.stream(), Stream.of(it)).toList());
-        return Stream.concat(Stream.of(free), extended)
-                .anyMatch(lemmas -> isProved(goal, induction.proveAtOnce(goal, lemmas)));
+        goal.support = found.get().needed();
+        goal.perhaps = found.get().perhaps();
+        goal.status = Status.SUPPORTED;
+        return true;
     }
 
-    private Stream<CandidateLemma.AtPoint> conjectured(ProofGraphNode goal) {
-        return stock.conjectured(goal, properties).stream()
-                .filter(it -> isPlausible(it) && !goal.unhelpful.contains(it.lemma()));
-    }
-
-    private boolean isEnough(ProofGraphNode goal, List<CandidateLemma.AtPoint> lemmas) {
-        InductionChecker.Answer answer = induction.check(goal, lemmas);
-        return answer.counterexample().isEmpty() && !answer.isGivenUp();
-    }
-
-    /** Adds conjectures if the goal needs them, and those that count only if the others are not enough. */
-    private List<CandidateLemma.AtPoint> withConjectures(ProofGraphNode goal, List<CandidateLemma.AtPoint> known) {
-        Set<CandidateLemma.AtPoint> all = new LinkedHashSet<>(known);
-        for (boolean counts : List.of(false, true)) {
-            if (goal.round != ProofGraphNode.START && !isEnough(goal, List.copyOf(all))) {
-                conjectured(goal).filter(it -> it.counts() == counts).forEach(all::add);
-            }
-        }
-        return List.copyOf(all);
+    /** Small groups have no large numbers, so the prover chooses the lemmas against an overflow. */
+    private boolean proveInRange(ProofGraphNode goal, Closure closure) {
+        List<CandidateLemma.AtPoint> likely = likely(goal, closure).stream()
+                .filter(it -> !it.counts() && it.lemma().property.isEmpty())
+                .toList();
+        Attempt attempt = goal.form.isComposed() ? Attempt.GLANCE : Attempt.BRIEF;
+        return isProved(goal, prover.prove(goal, List.of(), likely, attempt)) || cut(goal);
     }
 
     /** Whether the goal is proved now, or open for another attempt. */
-    private boolean prove(ProofGraphNode goal, Set<CandidateLemma.AtPoint> used) {
-        // In a small group every number is bounded, whatever the lemmas say. And a property that they imply there may
-        // spare the prover an argument that it cannot find.
-        Stream<CandidateLemma.AtPoint> claimed = known(goal, used).stream()
-                .filter(it -> it.lemma().property.isPresent() && !SpecStatementWriter.speaksOfStart(it.term()));
-        if (proveFrom(
-                goal,
-                Stream.concat(basics(goal.round).stream().filter(CandidateLemma.AtPoint::isBound), claimed)
-                        .toList())) {
+    private boolean prove(ProofGraphNode goal, Closure closure) {
+        if (isProved(goal, prover.prove(goal, goal.support, List.of(), Attempt.GLANCE))) {
             return true;
         }
-        boolean hasLearned = induction.failsInLargerGroup(goal);
-        boolean isFalse = !hasLearned && induction.failsAmongBlocks(goal);
+        if (induction.failsInAnotherGroup(goal)) {
+            goal.reopen();
+            return true;
+        }
+        if (proveWithMore(goal, closure) || cut(goal)) {
+            return true;
+        }
+        if (induction.failsInLargerGroup(goal)) {
+            goal.reopen();
+            return true;
+        }
+        boolean isFalse = induction.failsAmongBlocks(goal);
         if (isFalse) {
             progress.failsInLargeGroup();
         }
-        if (!hasLearned
-                && !isFalse
+        if (!isFalse
                 && isPatient
-                && goal.keeps.filter(stock::isConjectured).isPresent()) {
-            isPatient = isProved(goal, Optional.of(goal.support).filter(any -> induction.isProvedAtLength(goal)));
+                && goal.keeps.filter(it -> pool.isConjectured(it.lemma())).isPresent()) {
+            isPatient = isProved(goal, prover.prove(goal, goal.support, List.of(), Attempt.LONG));
             return isPatient;
         }
-        if (!hasLearned && goal.isClaimed() && goal.unhelpful.size() < RETRIES) {
-            hasLearned = goal.support.stream()
-                    .map(CandidateLemma.AtPoint::lemma)
-                    .filter(it -> it.property.isEmpty())
-                    .max(Comparator.comparingDouble(it -> it.cost))
-                    .map(goal.unhelpful::add)
-                    .orElse(false);
-        }
-        if (hasLearned) {
-            goal.reopen();
-        }
-        return hasLearned;
+        return goal.isClaimed() && goal.unhelpful.size() < RETRIES && avoidCostliest(goal);
     }
 
-    /** Tries a proof with more lemmas, and keeps those that it needs. */
-    private boolean proveFrom(ProofGraphNode goal, List<CandidateLemma.AtPoint> more) {
-        return isProved(goal, induction.prove(goal, more));
+    /**
+     * In a small group every number is bounded, whatever the lemmas say. And a property that they imply there may spare
+     * the prover an argument that it cannot find.
+     */
+    private boolean proveWithMore(ProofGraphNode goal, Closure closure) {
+        if (goal.form.isInitial()) {
+            return isProved(goal, prover.prove(goal, List.of(), List.of(), Attempt.BRIEF));
+        }
+        List<CandidateLemma.AtPoint> simple = joined(
+                goal.support,
+                closure.free(goal).stream()
+                        .filter(it -> !it.counts() && !SpecStatementWriter.speaksOfStart(it.term()))
+                        .toList());
+        List<CandidateLemma.AtPoint> further = likely(goal, closure).stream()
+                .filter(it -> it.lemma().property.isPresent()
+                        ? !SpecStatementWriter.speaksOfStart(it.term())
+                        : pool.isBasic(it.lemma()) && it.isBound())
+                .toList();
+        further =
+                joined(further, goal.perhaps.stream().filter(this::isPlausible).toList());
+        // the other strategies seldom follow several rounds, and take long to fail
+        return isProved(goal, prover.prove(goal, simple, further, Attempt.GLANCE))
+                || (!goal.form.hearsInSeveralRounds()
+                        && isProved(goal, prover.prove(goal, goal.support, further, Attempt.BRIEF)));
+    }
+
+    /** Lets a composed goal start anew with its last round alone; false for any other goal. */
+    private boolean cut(ProofGraphNode goal) {
+        boolean isComposed = goal.form.isComposed();
+        if (isComposed) {
+            goal.restate(goal.single);
+        }
+        return isComposed;
+    }
+
+    private static boolean avoidCostliest(ProofGraphNode goal) {
+        Optional<CandidateLemma> costliest = goal.support.stream()
+                .map(CandidateLemma.AtPoint::lemma)
+                .filter(it -> it.property.isEmpty())
+                .max(Comparator.comparingDouble(it -> it.cost));
+        costliest.ifPresent(lemma -> {
+            goal.unhelpful.add(lemma);
+            goal.reopen();
+        });
+        return costliest.isPresent();
     }
 
     private static boolean isProved(ProofGraphNode goal, Optional<List<CandidateLemma.AtPoint>> needed) {
         needed.ifPresent(support -> {
             goal.support = support;
-            goal.status = ProofGraphNode.Status.PROVED;
+            goal.status = Status.PROVED;
         });
         return needed.isPresent();
     }

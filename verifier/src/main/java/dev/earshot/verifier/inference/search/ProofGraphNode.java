@@ -1,30 +1,14 @@
 package dev.earshot.verifier.inference.search;
 
-import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.ProofObligation;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A node of the proof graph: a sequent, and the lemmas from which it seems to follow. */
+/** A node of the proof graph: a goal, and the lemmas from which it seems to follow. */
 final class ProofGraphNode {
-    /** Stands for the round of a goal about the initial state, where no lemma is assumed. */
-    static final int START = -1;
-
-    /** Where lemmas may be assumed; see {@link ProgramPoints}. */
-    final int point;
-    /** The round that starts there. */
-    final int round;
-
-    final Sequent sequent;
-    /** What it establishes; nothing if it is an obligation of the author's. */
-    final Optional<CandidateLemma.AtPoint> keeps;
-    /** The groups in which it must have no counterexample. */
-    final Set<Integer> groups;
-    /** Lemmas from which small groups follow it, and the prover does not. */
-    final Set<CandidateLemma> unhelpful = new HashSet<>();
-
     /** How far it has come. */
     enum Status {
         OPEN,
@@ -32,18 +16,32 @@ final class ProofGraphNode {
         PROVED
     }
 
+    /** The goal about its round alone. */
+    final GoalForm single;
+    /** The obligation that has this goal, or one like it; nothing for a goal about the initial state. */
+    final Optional<ProofObligation> obligation;
+    /** What it establishes; nothing if it is an obligation of the author's. */
+    final Optional<CandidateLemma.AtPoint> keeps;
+    /** The groups besides the first in which it has had a counterexample. */
+    final Set<Integer> furtherGroups = new LinkedHashSet<>();
+    /** Lemmas from which small groups follow it, and the prover does not. */
+    final Set<CandidateLemma> unhelpful = new HashSet<>();
+
+    GoalForm form;
     Status status = Status.OPEN;
     List<CandidateLemma.AtPoint> support = List.of();
+    /** Further lemmas that were assumed, if the solver gave up and so did not tell which are needed. */
+    List<CandidateLemma.AtPoint> perhaps = List.of();
+    /** The counterexamples to its present form. */
+    CounterexampleCover cover = new CounterexampleCover();
     /** How often a lemma of its support was given up. */
     int setbacks;
 
-    ProofGraphNode(
-            int point, int round, Sequent sequent, Optional<CandidateLemma.AtPoint> keeps, List<Integer> groups) {
-        this.point = point;
-        this.round = round;
-        this.sequent = sequent;
+    ProofGraphNode(GoalForm single, Optional<ProofObligation> obligation, Optional<CandidateLemma.AtPoint> keeps) {
+        this.single = single;
+        this.form = single;
+        this.obligation = obligation;
         this.keeps = keeps;
-        this.groups = new LinkedHashSet<>(groups.stream().limit(1).toList());
     }
 
     /** Whether the author has claimed it, so that no other can take its place. */
@@ -54,5 +52,14 @@ final class ProofGraphNode {
     void reopen() {
         status = Status.OPEN;
         support = List.of();
+        perhaps = List.of();
+    }
+
+    /** Starts anew in another form. */
+    void restate(GoalForm other) {
+        form = other;
+        cover = new CounterexampleCover();
+        setbacks = 0;
+        reopen();
     }
 }

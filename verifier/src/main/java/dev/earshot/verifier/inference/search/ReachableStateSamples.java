@@ -12,6 +12,7 @@ import dev.earshot.specs.sampling.GuidedRuns;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.inference.clauses.CandidateClause;
 import dev.earshot.verifier.inference.clauses.ClauseGrammar;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.transition.GoodRoundChain;
@@ -34,20 +35,27 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** States of executed runs: every invariant holds of them. */
+/**
+ * States of runs: every invariant holds of them. Only the starts of runs and of phases are looked at, until a lemma is
+ * wanted at another point.
+ */
 final class ReachableStateSamples {
     /** After so many batches, few false clauses are left for a search among all clauses. */
-    static final int FOR_SEARCHING = 3;
+    static final int FOR_SEARCHING = 2;
 
     /** The first batch is so many times smaller. It only thins out candidates that the solver checks anyway. */
-    private static final int FIRST_BATCH = 4;
+    private static final int FIRST_BATCH = 3;
 
     private static final int VALUES = 3;
     /** The rounds that a batch executes in the first group; the others get a quarter each. */
-    private static final int BATCH = 2_000;
+    private static final int BATCH = 1_200;
 
-    private static final int MOST_BATCHES = 12;
+    private static final int MOST_BATCHES = 8;
     private static final int MOST_INSTANCES = 6;
+    /** A batch is larger for phases of more rounds than these. */
+    private static final int USUAL_PHASE = 4;
+
+    private static final int CHUNK = 64;
 
     /** Ends a search when a run breaks a claim, which no invariant can mend. */
     static final class Refuted extends RuntimeException {
@@ -66,11 +74,24 @@ final class ReachableStateSamples {
     /** By their point. Views are only appended. */
     private final Map<Integer, List<LiteralValuation>> views = new HashMap<>();
 
+    /** Those of them that have contradicted a clause. */
+    private final Map<Integer, List<LiteralValuation>> objecting = new HashMap<>();
+
     private final Set<Long> fingerprints = new HashSet<>();
+    /** The literals by which states at the start of a phase are told apart. */
+    private final BitSet live;
+
+    private @Nullable Structure anyState;
+    private @Nullable List<LiteralValuation> arbitrary;
+    private boolean isEverywhere;
     private int states;
+    /** Those that have looked at the points that are wanted now. */
     private int batches;
 
-    ReachableStateSamples(RoundSystem system, ClauseGrammar grammar, InferenceBudget budget) {
+    private int seed;
+
+    ReachableStateSamples(RoundSystem system, ClauseGrammar grammar, BitSet live, InferenceBudget budget) {
+        this.live = live;
         this.system = system;
         this.grammar = grammar;
         this.budget = budget;
@@ -80,6 +101,7 @@ final class ReachableStateSamples {
     /** Lets later batches run these instances among n processes, or some that are evenly spread among them. */
     <P extends RoundProcess<?, ?>> void include(int n, List<Protocol<P>> instances) {
         int rounds = sources.isEmpty() ? BATCH : n == 1 ? BATCH / 20 : BATCH / 4;
+        rounds = rounds * Math.max(USUAL_PHASE, system.places().perPhase()) / USUAL_PHASE;
         int taken = Math.min(MOST_INSTANCES, instances.size());
         for (int i = 0; i < taken; i++) {
             sources.add(new Source<>(
@@ -90,7 +112,8 @@ final class ReachableStateSamples {
     /** Executes another batch of runs, unless the last one has shown nothing new. */
     void extend() {
         if (batches++ < MOST_BATCHES) {
-            sources.removeIf(source -> !source.findsMore());
+            seed++;
+            sources.forEach(Source::sample);
         }
     }
 
@@ -104,16 +127,70 @@ final class ReachableStateSamples {
         return states;
     }
 
+    /** The views so far. The first question about a point executes a batch for it. */
     List<LiteralValuation> at(int point) {
+        if (!isWatched(point)) {
+            isEverywhere = true;
+            batches = 0;
+            sources.forEach(source -> source.isSpent = false);
+        }
+        extendTo(1);
+        return stored(point);
+    }
+
+    /** Whether a view at the point violates the clause. One that has violated another clause is asked first. */
+    boolean contradict(CandidateClause clause, int point) {
+        List<LiteralValuation> all = at(point);
+        List<LiteralValuation> telling = objecting.computeIfAbsent(point, any -> new ArrayList<>());
+        if (clause.excludes(telling)) {
+            return true;
+        }
+        for (int from = 0; from < all.size(); from += CHUNK) {
+            List<LiteralValuation> chunk = all.subList(from, Math.min(all.size(), from + CHUNK));
+            if (clause.excludes(chunk)) {
+                chunk.stream()
+                        .filter(it -> clause.excludes(List.of(it)))
+                        .limit(1)
+                        .forEach(telling::add);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isWatched(int point) {
+        return isEverywhere || isOfPhaseStart(point);
+    }
+
+    /** Whether a phase starts at the point, or the opening. */
+    boolean isOfPhaseStart(int point) {
+        return point == 0 || point == system.places().opening();
+    }
+
+    private List<LiteralValuation> stored(int point) {
         return views.computeIfAbsent(point, any -> new ArrayList<>());
     }
 
-    /** Takes a state that was not executed for an example, as far as these literals go. */
-    void accept(int point, List<LiteralValuation> state, BitSet literals) {
+    /** Adds a state of a run that the solver has found. */
+    void add(int point, List<LiteralValuation> state) {
+        at(point).addAll(state);
+    }
+
+    /** Takes a state that no lemma can exclude for an example, as far as these literals go. */
+    void concede(int point, List<LiteralValuation> state, BitSet literals) {
         state.forEach(view -> at(point).add(view.restrictedTo(literals)));
     }
 
-    /** Uniformly random runs pass through good phases, and guided ones reach rare states. */
+    /** Views of random states, most of which no run reaches. They show which lemmas say more than others. */
+    List<LiteralValuation> arbitrary() {
+        if (arbitrary == null) {
+            extendTo(1);
+            arbitrary = anyState == null ? List.of() : ArbitraryStates.like(anyState, system, grammar);
+        }
+        return arbitrary;
+    }
+
+    /** Uniformly random runs pass through good phases, guided ones reach rare states, and planned phases change leaders. */
     private final class Source<P extends RoundProcess<?, ?>> {
         private final Protocol<P> protocol;
         private final int n;
@@ -122,6 +199,8 @@ final class ReachableStateSamples {
         private final int[] outline = grammar.outline();
         private long shape;
         private int left;
+        /** Whether its last batch has shown nothing new. */
+        private boolean isSpent;
         /** For each termination, the indices of the good rounds that may come next in this run. */
         private final Map<String, List<Integer>> underWay = new HashMap<>();
 
@@ -131,7 +210,10 @@ final class ReachableStateSamples {
             this.rounds = rounds;
         }
 
-        boolean findsMore() {
+        void sample() {
+            if (isSpent) {
+                return;
+            }
             int known = fingerprints.size();
             left = size();
             for (Runnable kind : List.<Runnable>of(this::uniform, this::guided)) {
@@ -142,7 +224,7 @@ final class ReachableStateSamples {
 
                 }
             }
-            return fingerprints.size() > known;
+            isSpent = fingerprints.size() == known;
         }
 
         private int size() {
@@ -153,8 +235,8 @@ final class ReachableStateSamples {
             if (Sampler.of(protocol, n)
                     .partitionEvery(0)
                     .values(VALUES)
-                    .seed(batches)
-                    .sample(done -> 3 * left > 2 * size(), this::observe)
+                    .seed(seed)
+                    .sample(done -> 5 * left > 4 * size(), this::observe)
                     .failure()
                     .isPresent()) {
                 throw new Refuted();
@@ -164,7 +246,7 @@ final class ReachableStateSamples {
         private void guided() {
             if (guided == null) {
                 guided = new GuidedRuns<>(protocol, n, protocol.spec().assumptions(), VALUES, 0);
-                guided.observe(this::observe, usual -> batches % 3 == 0 ? usual : shape);
+                guided.observe(this::observe, usual -> !isEverywhere || batches % 3 == 0 ? usual : shape);
             }
             Set<String> claims = system.claims().stream()
                     .filter(it -> it.kind() != StatedClaim.Kind.REACHABLE)
@@ -172,10 +254,12 @@ final class ReachableStateSamples {
                     .collect(Collectors.toCollection(HashSet::new));
             system.terminations().stream()
                     .map(GoodRoundChain::name)
-                    .filter(points::hasGaps)
+                    .filter(name -> isEverywhere && points.hasGaps(name))
                     .forEach(claims::add);
+            int longest = Math.max(12, 6 * system.rounds().size());
             for (int run = 0; left-- > 0; run++) {
-                if (guided.run(claims, Math.max(12, 6 * system.rounds().size()), run % 4 == 0)
+                boolean isByPhases = left < size() / (isEverywhere ? 4 : 2);
+                if ((isByPhases ? guided.runPhases(claims, longest) : guided.run(claims, longest, run % 4 == 0))
                         .isPresent()) {
                     throw new Refuted();
                 }
@@ -184,6 +268,10 @@ final class ReachableStateSamples {
 
         private void observe(Lockstep<P> run) {
             left--;
+            budget.spend(InferenceBudget.STATE * n / 2);
+            if (!isWatched(system.places().place(run.round()))) {
+                return;
+            }
             budget.spend(InferenceBudget.STATE * n);
             Set<Integer> reached = reached(run);
             List<List<Object>> now = fields(run, run.now());
@@ -204,6 +292,7 @@ final class ReachableStateSamples {
                                         .index()))
                         .build();
                 List<LiteralValuation> seen = grammar.views(state);
+                anyState = anyState == null ? state : anyState;
                 shape = (long) system.places().place(run.round()) * (n + 1)
                         + (system.assumptions().isEmpty()
                                 ? 0
@@ -213,10 +302,11 @@ final class ReachableStateSamples {
                             + (seen.stream().allMatch(view -> view.masks[literal] == view.everyone()) ? 1 : 0);
                 }
                 for (LiteralValuation view : seen) {
-                    long fingerprint = view.fingerprint();
+                    boolean startsPhase = !isEverywhere && system.places().startsPhase(run.round());
+                    long fingerprint = (startsPhase ? view.restrictedTo(live) : view).fingerprint();
                     for (int point : reached) {
                         if (fingerprints.add(fingerprint + point)) {
-                            at(point).add(view);
+                            stored(point).add(view);
                         }
                     }
                 }
@@ -231,7 +321,7 @@ final class ReachableStateSamples {
             int round = system.places().place(run.round());
             Set<Integer> reached = new TreeSet<>(Set.of(round));
             for (GoodPhases<P> chain : protocol.spec().terminations()) {
-                if (points.hasGaps(chain.name())) {
+                if (isEverywhere && points.hasGaps(chain.name())) {
                     List<Integer> next =
                             run.reading("good phases of " + protocol.name(), () -> next(chain, run, round));
                     underWay.put(chain.name(), next);

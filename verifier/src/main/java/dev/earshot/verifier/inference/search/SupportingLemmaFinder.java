@@ -1,7 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
 import dev.earshot.verifier.inference.clauses.ClauseGrammar;
@@ -9,210 +9,274 @@ import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.inference.clauses.SeparatingClauseFinder;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds a few lemmas that the examples allow, and from which a goal follows in small groups. */
 final class SupportingLemmaFinder {
+    /**
+     * Lemmas against all counterexamples to a goal.
+     *
+     * @param needed those that the goal is known to need
+     * @param perhaps others that were assumed, if the solver gave up and so did not tell whether they are needed
+     */
+    record Support(List<CandidateLemma.AtPoint> needed, List<CandidateLemma.AtPoint> perhaps) {}
+
     /** A lemma that needs more new ones, or more counterexamples, is a bad choice. */
     private static final int MOST_NEW = 5;
 
     private static final int MOST_COUNTEREXAMPLES = 30;
     /** A claim cannot be exchanged, and gets this many times as much. */
-    private static final int FOR_CLAIMS = 5;
+    private static final int FOR_CLAIMS = 4;
     /** After so many counterexamples the best lemma stays, so that the choice converges. */
     private static final int SETTLING = 12;
 
-    private static final int REMEMBERED = 60;
     private static final int LARGE_POOL = 600;
 
     private final ClauseGrammar grammar;
     private final ReachableStateSamples examples;
     private final InductionChecker induction;
+    private final LemmaRefuter refuter;
+    private final LemmaPool pool;
+    private final FieldCones cones;
     private final InferenceBudget budget;
-    private final Map<String, CandidateLemma> lemmas = new HashMap<>();
     /** What has supported one goal is likely to support another. */
     private final Set<CandidateLemma> tried = new LinkedHashSet<>();
 
-    private final List<List<LiteralValuation>> counterexamples = new ArrayList<>();
+    private int counterexamples;
 
     SupportingLemmaFinder(
-            ClauseGrammar grammar, ReachableStateSamples examples, InductionChecker induction, InferenceBudget budget) {
+            ClauseGrammar grammar,
+            ReachableStateSamples examples,
+            InductionChecker induction,
+            LemmaRefuter refuter,
+            LemmaPool pool,
+            FieldCones cones,
+            InferenceBudget budget) {
         this.grammar = grammar;
         this.examples = examples;
         this.induction = induction;
+        this.refuter = refuter;
+        this.pool = pool;
+        this.cones = cones;
         this.budget = budget;
     }
 
-    int candidates() {
-        return lemmas.size();
-    }
-
+    /** How many counterexamples no conjecture excluded, so that clauses were searched. */
     int counterexamples() {
-        return counterexamples.size();
-    }
-
-    private CandidateLemma lemma(CandidateClause clause) {
-        Term term = clause.term(grammar);
-        return lemmas.computeIfAbsent(
-                CandidateClause.key(term), any -> new CandidateLemma(clause, term, clause.cost(grammar)));
-    }
-
-    /** The clauses as lemmas, at each of the points where no example contradicts them; the cheapest first. */
-    List<CandidateLemma.AtPoint> plausible(List<CandidateClause> clauses, IntStream points) {
-        budget.spend(clauses.size() * InferenceBudget.STATE);
-        return points.boxed()
-                .flatMap(point -> clauses.stream()
-                        .filter(it -> !it.excludes(examples.at(point)))
-                        .map(it -> lemma(it).at(point)))
-                .distinct()
-                .sorted(Comparator.comparingDouble(it -> it.lemma().cost))
-                .toList();
-    }
-
-    /** Lets these lemmas count as cheap when new ones are chosen. */
-    void prefer(List<CandidateLemma.AtPoint> likely) {
-        likely.forEach(each -> tried.add(each.lemma()));
-    }
-
-    static List<CandidateLemma.AtPoint> at(List<CandidateLemma.AtPoint> lemmas, int round) {
-        return lemmas.stream().filter(each -> each.point() == round).toList();
+        return counterexamples;
     }
 
     /**
-     * The lemmas that the goal needs. They are chosen anew after each counterexample, since the shortest clause against
-     * the first is seldom the reason why the goal holds.
+     * The lemmas that the goal needs. New ones are chosen anew after each counterexample, since the shortest clause
+     * against the first is seldom the reason why the goal holds.
      *
-     * @param known lemmas that are preferred to new ones, the most welcome first
+     * @param free lemmas that are in use
+     * @param likely lemmas that are preferred to new ones, the most welcome first
      */
-    Optional<List<CandidateLemma.AtPoint>> support(ProofGraphNode goal, List<CandidateLemma.AtPoint> known) {
-        List<CandidateLemma.AtPoint> assumed = new ArrayList<>(known);
-        InductionChecker.Answer answer = induction.check(goal, assumed);
-        Attempt attempt = null;
-        while (answer.counterexample().isPresent()) {
-            Structure step = answer.counterexample().get().get();
-            if (goal.round == ProofGraphNode.START) {
-                examples.accept(0, grammar.views(step, induction.system::initially), grammar.all());
-                return Optional.empty();
-            }
-            attempt = attempt == null ? new Attempt(goal) : attempt;
-            Optional<List<CandidateLemma>> chosen = attempt.excluding(step);
-            if (chosen.isEmpty()) {
-                return Optional.empty();
-            }
-            assumed.subList(known.size(), assumed.size()).clear();
-            chosen.get().forEach(lemma -> assumed.add(placed(lemma, goal)));
-            answer = induction.check(goal, assumed);
+    Optional<Support> support(
+            ProofGraphNode goal, List<CandidateLemma.AtPoint> free, Supplier<List<CandidateLemma.AtPoint>> likely) {
+        List<CandidateLemma.AtPoint> known = free;
+        InductionChecker.Answer answer = induction.check(goal, known);
+        if (goal.form.isInitial() && answer.counterexample().isPresent()) {
+            examples.add(0, grammar.views(answer.counterexample().get().get(), goal.form.atEnd()));
+            return Optional.empty();
         }
-        List<CandidateLemma.AtPoint> needed = minimal(goal, answer);
-        needed.stream().filter(it -> !known.contains(it)).forEach(it -> tried.add(it.lemma()));
-        return Optional.of(needed);
+        if (answer.counterexample().isPresent()) {
+            known = joined(free, likely.get());
+            answer = induction.check(goal, known);
+        }
+        if (answer.counterexample().isPresent()
+                && !goal.isClaimed()
+                && goal.keeps.filter(refuter::refutes).isPresent()) {
+            return Optional.empty();
+        }
+        if (answer.counterexample().isPresent() && examples.isOfPhaseStart(goal.form.round())) {
+            known = joined(
+                    known,
+                    pool.localFacts(goal.form.round(), cones.closed(goal)).stream()
+                            .filter(it -> !goal.unhelpful.contains(it.lemma()))
+                            .toList());
+            known = known.stream()
+                    .filter(it -> free.contains(it) || it.lemma().isPlausible(it.point(), examples))
+                    .toList();
+            answer = induction.check(goal, known);
+        }
+        List<CandidateLemma.AtPoint> chosen = List.of();
+        if (answer.counterexample().isPresent()) {
+            Attempt attempt = new Attempt(goal, known);
+            chosen = attempt.choice();
+            answer = chosen.isEmpty() ? answer : induction.check(goal, joined(known, chosen));
+            while (answer.counterexample().isPresent()) {
+                if (!attempt.excludes(answer.counterexample().get().get())) {
+                    return Optional.empty();
+                }
+                chosen = attempt.choice();
+                if (attempt.isHopeless(chosen)) {
+                    return Optional.empty();
+                }
+                answer = induction.check(goal, joined(known, chosen));
+            }
+        }
+        Support support = answer.isGivenUp()
+                ? new Support(joined(free, chosen), known)
+                : new Support(minimal(goal, answer.needed(), free, chosen), List.of());
+        support.needed().stream().filter(chosen::contains).forEach(it -> tried.add(it.lemma()));
+        return Optional.of(support);
+    }
+
+    static List<CandidateLemma.AtPoint> joined(List<CandidateLemma.AtPoint> one, List<CandidateLemma.AtPoint> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 
     /** Between good rounds, a lemma is an invariant if it may be one. */
-    CandidateLemma.AtPoint placed(CandidateLemma lemma, ProofGraphNode goal) {
-        return lemma.at(goal.point == goal.round || lemma.isPlausible(goal.round, examples) ? goal.round : goal.point);
+    CandidateLemma.AtPoint placed(CandidateLemma lemma, GoalForm form) {
+        return lemma.at(
+                form.point() == form.round() || lemma.isPlausible(form.round(), examples)
+                        ? form.round()
+                        : form.point());
     }
 
-    private List<CandidateLemma.AtPoint> minimal(ProofGraphNode goal, InductionChecker.Answer found) {
-        List<CandidateLemma.AtPoint> enough = found.needed();
-        if (found.isGivenUp()) {
-            return enough;
-        }
+    /**
+     * Drops the likely lemmas that the goal can do without, and those in use that count, since each count that is assumed
+     * in vain slows the prover down. Each chosen lemma is the only one against some counterexample.
+     */
+    private List<CandidateLemma.AtPoint> minimal(
+            ProofGraphNode goal,
+            List<CandidateLemma.AtPoint> enough,
+            List<CandidateLemma.AtPoint> free,
+            List<CandidateLemma.AtPoint> chosen) {
         List<CandidateLemma.AtPoint> needed = enough;
         for (int i = enough.size() - 1; i >= 0; i--) {
-            List<CandidateLemma.AtPoint> fewer = new ArrayList<>(needed);
-            if (fewer.remove(enough.get(i))) {
-                InductionChecker.Answer answer = induction.check(goal, fewer);
-                needed = answer.counterexample().isEmpty() && !answer.isGivenUp() ? answer.needed() : needed;
+            CandidateLemma.AtPoint each = enough.get(i);
+            if (needed.contains(each) && !free.contains(each) && !chosen.contains(each)) {
+                needed = without(goal, each, joined(free, needed)).orElse(needed);
+            }
+        }
+        for (CandidateLemma.AtPoint each : needed) {
+            if (needed.contains(each)
+                    && each.counts()
+                    && free.contains(each)
+                    && !goal.keeps.equals(Optional.of(each))) {
+                needed = without(goal, each, needed).orElse(needed);
             }
         }
         return needed;
     }
 
+    /** Those of the other lemmas from which the goal follows, if it does. */
+    Optional<List<CandidateLemma.AtPoint>> without(
+            ProofGraphNode goal, CandidateLemma.AtPoint dropped, List<CandidateLemma.AtPoint> lemmas) {
+        InductionChecker.Answer answer = induction.check(
+                goal, lemmas.stream().filter(it -> !it.equals(dropped)).toList());
+        return answer.holds() ? Optional.of(answer.needed()) : Optional.empty();
+    }
+
     private final class Attempt {
         private final ProofGraphNode goal;
-        private final BitSet slice;
-        private final SeparatingClauseFinder near;
-        private @Nullable SeparatingClauseFinder wide;
-        private final List<CandidateLemma> fixed = new ArrayList<>();
-        private final CounterexampleCover cover = new CounterexampleCover(
-                counterexamples.subList(Math.max(0, counterexamples.size() - REMEMBERED), counterexamples.size()));
+        private final int point;
+        private final Set<Function> cone;
+        private final BitSet near;
+        private final BitSet wide;
+        private final Map<BitSet, SeparatingClauseFinder> finders = new HashMap<>();
+        /** The known lemmas, and then those that have settled. */
+        private final List<CandidateLemma> given = new ArrayList<>();
 
-        Attempt(ProofGraphNode goal) {
+        private final int known;
+        private int states;
+
+        Attempt(ProofGraphNode goal, List<CandidateLemma.AtPoint> assumed) {
             this.goal = goal;
+            this.point = goal.form.point();
             examples.extendTo(ReachableStateSamples.FOR_SEARCHING);
-            this.slice = grammar.over(induction.cone(goal));
-            this.near = new SeparatingClauseFinder(grammar, examples.at(goal.point), slice, budget::spend);
-            tried.stream()
-                    .filter(it -> it.isPlausible(goal.point, examples) && isWelcome(it))
-                    .forEach(it -> cover.offer(it, it.cost / 2));
+            this.cone = cones.closed(goal);
+            this.near = grammar.over(cones.direct(goal));
+            this.wide = grammar.over(cone);
+            assumed.forEach(each -> given.add(each.lemma()));
+            this.known = given.size();
+            goal.cover.retain(this::isWelcome);
+            tried.forEach(this::prefer);
         }
 
-        /** Lemmas against this counterexample and the earlier ones, unless the goal is given up. */
-        Optional<List<CandidateLemma>> excluding(Structure step) {
-            List<LiteralValuation> start = grammar.views(step);
-            counterexamples.add(start);
-            if (!separate(start)) {
-                // what fails here fails in its variants too
-                goal.keeps
-                        .filter(any -> !goal.isClaimed() && goal.unhelpful.isEmpty())
-                        .ifPresent(kept -> examples.accept(
-                                kept.point(),
-                                grammar.views(step, term -> induction.after(goal.round, term)),
-                                grammar.over(Rewriting.functions(kept.term()))));
-                return Optional.empty();
+        private void prefer(CandidateLemma lemma) {
+            if (lemma.speaksOnlyOf(cone) && isWelcome(lemma)) {
+                goal.cover.offer(lemma, lemma.cost / 2, pool.strength(lemma));
             }
-            List<CandidateLemma> chosen = new ArrayList<>(cover.choice(fixed));
-            budget.spend((long) cover.candidates() * (1 + chosen.size()));
-            if (cover.states() % SETTLING == 0 && !chosen.isEmpty()) {
-                fixed.add(chosen.remove(0));
+        }
+
+        /** Lemmas against the counterexamples so far. */
+        List<CandidateLemma.AtPoint> choice() {
+            List<CandidateLemma> chosen = new ArrayList<>(goal.cover.choice(given));
+            budget.spend((long) goal.cover.candidates() * (1 + chosen.size()));
+            if (states > 0 && states % SETTLING == 0 && !chosen.isEmpty()) {
+                given.add(chosen.remove(0));
             }
-            chosen.addAll(0, fixed);
+            chosen.addAll(0, given.subList(known, given.size()));
+            return chosen.stream().map(it -> placed(it, goal.form)).toList();
+        }
+
+        boolean isHopeless(List<CandidateLemma.AtPoint> chosen) {
             int patience = goal.isClaimed() ? FOR_CLAIMS : 1;
-            return chosen.size() > patience * MOST_NEW || cover.states() > patience * MOST_COUNTEREXAMPLES
-                    ? Optional.empty()
-                    : Optional.of(chosen);
+            return chosen.size() > patience * MOST_NEW || states > patience * MOST_COUNTEREXAMPLES;
+        }
+
+        /** Whether some lemma excludes the first state of this counterexample. */
+        boolean excludes(Structure step) {
+            states++;
+            if (separate(grammar.views(step))) {
+                return true;
+            }
+            // what fails here fails in its variants too
+            goal.keeps
+                    .filter(any -> !goal.isClaimed() && goal.unhelpful.isEmpty())
+                    .ifPresent(kept -> examples.concede(
+                            kept.point(),
+                            grammar.views(step, goal.form.atEnd()),
+                            grammar.over(Rewriting.functions(kept.term()))));
+            return false;
         }
 
         /** The longer a goal resists, the longer are the clauses that are looked at. */
         private boolean separate(List<LiteralValuation> start) {
-            List<CandidateClause> known = cover.add(start);
-            int all = SeparatingClauseFinder.FORMS.size();
-            int least = cover.states() < 2 || cover.candidates() > LARGE_POOL ? 2 : cover.states() < 5 ? 6 : 7;
-            if (near.separate(start, known, least, 7, this::offer)) {
+            pool.conjecturesAgainst(start, point).forEach(this::prefer);
+            List<CandidateClause> excluding = goal.cover.add(start);
+            if (!excluding.isEmpty() && states < 3) {
                 return true;
             }
-            if (wide == null) {
-                wide = new SeparatingClauseFinder(grammar, examples.at(goal.point), grammar.all(), budget::spend);
-            }
-            return wide.separate(start, known, 1, 4, this::offer)
-                    || near.separate(start, known, 1, all - 1, this::offer)
-                    || (goal.isClaimed() && wide.separate(start, known, 1, all, this::offer));
+            counterexamples += excluding.isEmpty() ? 1 : 0;
+            int all = SeparatingClauseFinder.FORMS.size();
+            int least = states < 2 || goal.cover.candidates() > LARGE_POOL ? 2 : states < 5 ? 4 : 6;
+            return finder(near).separate(start, excluding, least, 7, this::offer)
+                    || (!wide.equals(near) && finder(wide).separate(start, excluding, 1, 6, this::offer))
+                    || finder(near).separate(start, excluding, 1, all - 1, this::offer)
+                    || (goal.isClaimed() && finder(grammar.all()).separate(start, excluding, 1, all, this::offer));
+        }
+
+        private SeparatingClauseFinder finder(BitSet literals) {
+            return finders.computeIfAbsent(
+                    literals, any -> new SeparatingClauseFinder(grammar, examples.at(point), literals, budget::spend));
         }
 
         /** The claim of a good round cannot speak of the initial state. */
         private boolean isWelcome(CandidateLemma lemma) {
-            return !lemma.isRejected(goal.point)
+            return lemma.isPlausible(point, examples)
                     && !goal.unhelpful.contains(lemma)
-                    && (goal.point == goal.round
+                    && (point == goal.form.round()
                             || !SpecStatementWriter.speaksOfStart(
-                                    lemma.at(goal.point).term()));
+                                    lemma.at(point).term()));
         }
 
         private boolean offer(CandidateClause clause) {
-            budget.spend(InferenceBudget.STATE);
-            CandidateLemma lemma = lemma(clause);
+            CandidateLemma lemma = pool.lemma(clause);
             boolean isWelcome = isWelcome(lemma);
             if (isWelcome) {
-                cover.offer(lemma, lemma.cost);
+                goal.cover.offer(lemma, lemma.cost, pool.strength(lemma));
             }
             return isWelcome;
         }

@@ -1,16 +1,17 @@
 /**
- * Finds the invariants that a specification lacks, and writes them as Java. Nothing here is trusted: each result is proved
- * again like an invariant of the author's.
+ * Finds the invariants that a specification lacks, and writes them as Java. Nothing here is trusted: each result has
+ * obligations like an invariant of the author's.
  *
- * <p>A lemma is used only while it holds in all executed states ({@code ReachableStateSamples}), and is returned only once its own goals
- * are proved for all n ({@code ProofGraph}).
+ * <p>A lemma is used only while it holds in all known states of runs ({@code ReachableStateSamples}), and is returned only
+ * once its own goals are proved for all n ({@code ProofGraph}). Goals span a whole phase, so lemmas are about the start of a
+ * phase, and about the fields that it reads before it writes them ({@code FieldCones}).
  *
- * <p>Take agreement of OneThirdRule. It is not inductive: from a state in which p has decided 0 and all hold 1, q decides
- * 1. The guard {@code 3 * in.countOf(x) > 2 * n()} suggests that more than 2n/3 processes hold what p has decided
- * ({@code ConjectureGenerator}). No run contradicts that, and it is inductive among four processes ({@code Houdini}). With it, the
- * goal "the round keeps agreement" has no counterexample. So the lemma gets two goals of its own, for the start and for the
- * round, and the prover closes all three. Had no conjecture helped, {@code SeparatingClauseFinder} would have searched the clauses of
- * {@code ClauseGrammar} for one that is false in that state and true in all examples.
+ * <p>Take agreement of LastVoting. A phase does not keep it: from a state in which q has decided 0 and all hold 1, p
+ * decides 1. Many clauses exclude that state and no sample. The cheapest says that all hold what q has decided, and with it
+ * the goal has no counterexample ({@code SupportingLemmaFinder}). But a phase does not keep that clause either, and the solver
+ * finds a run of two phases that breaks it ({@code LemmaRefuter}). The run's states join the samples. Now the cheapest
+ * clause is the lock: if p holds another value than q has decided, a majority has a later timestamp than p. With the bound
+ * on timestamps it is inductive among three processes, and the prover closes each goal ({@code GoalProver}).
  */
 @NullMarked
 package dev.earshot.verifier.inference.search;

@@ -170,8 +170,7 @@ class ConjectureGeneratorTest {
     void a_choice_by_the_largest_key_gives_the_lock_and_assignments_give_validity() {
         assertThat(conjectured(Protocol.of(Motions::new, spec -> Consensus.claim(spec, p -> p.wish))))
                 .contains(
-                        "if p.tabled is set, some process has initial wish = p.tabled",
-                        "if p.tabled is set and q.decided, p.tabled = q.decision",
+                        "if p.minutes is set, some process has initial wish = p.minutes.text",
                         "if p.minutes is set and q.decided and p.minutes.text != q.decision, more than n/2 have minutes.sitting > p.minutes.sitting");
     }
 }

@@ -135,7 +135,7 @@ class InvariantSearchTest {
 
     @Tag("medium")
     @Test
-    void the_claims_between_good_rounds_are_inferred() {
+    void good_rounds_need_no_claims_between_them() {
         Verification.of(verified(spec -> spec.termination("ends")
                         .when(PerRound.majority())
                         .then()
@@ -218,6 +218,7 @@ class InvariantSearchTest {
 
         Verification.of(found.report()).assertProved();
         assertThat(String.join("\n", found.statements()))
-                .contains("p.box.held", "p.next.getAsInt()", "spec.afterGoodRound(\"all decide\", 1, ");
+                .contains("p.box.held", "p.next.getAsInt()")
+                .doesNotContain("spec.afterGoodRound");
     }
 }
