@@ -68,7 +68,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         Protocol<P> load(Map<String, Integer> parameters);
     }
 
-    private static final String SOME_INTEGERS =
+    static final String SOME_INTEGERS =
             " does not reproduce; the search has only some of the integers that the round ranges over";
 
     private final Loader<P> loader;
@@ -216,15 +216,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 .findFirst();
     }
 
-    private static Optional<Definedness> broken(Predicate<Definedness> kind, EarlierRounds.Step step) {
-        return step.relation().defined().stream()
-                .filter(kind)
-                .filter(each -> !holds(each.closed(), step.structure()))
-                .findFirst();
-    }
-
     /** Whether the formula holds in the model; values that the model leaves open are taken as decoded. */
-    private static boolean holds(Term formula, Structure model) {
+    static boolean holds(Term formula, Structure model) {
         return Evaluator.holds(formula, StructureReader.completed(model, formula));
     }
 
@@ -253,10 +246,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                             ? "it is false for some inputs"
                             : "it is false in " + state + ", of " + group(decoding));
         }
-        Optional<Definedness> overflow = earlier.steps().stream()
-                .flatMap(step -> broken(Definedness::isInRange, step).stream())
-                .findFirst()
-                .or(() -> broken(Definedness::isInRange, obligation, structure));
+        Optional<Definedness> overflow =
+                earlier.overflow().or(() -> broken(Definedness::isInRange, obligation, structure));
         if (overflow.isPresent()) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " an integer leaves its type, and the code goes on with another one: "
@@ -292,7 +283,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         };
     }
 
-    private static String group(StructureReader decoding) {
+    static String group(StructureReader decoding) {
         return decoding.n() + (decoding.n() == 1 ? " process" : " processes");
     }
 
@@ -326,7 +317,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         try {
             run = schedule.start(protocol);
             states.add(values(run));
-            Optional<Execution> astray = follow(earlier, schedule, run, states);
+            Optional<Execution> astray = earlier.follow(schedule, run, states);
             if (astray.isPresent()) {
                 return astray.get();
             }
@@ -407,47 +398,12 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 + "\nthe model says\n" + decoding.states(Tense.AFTER));
     }
 
-    /** Executes the earlier rounds, and adds their states. Says why, if the code does not do what the model says. */
-    private Optional<Execution> follow(
-            EarlierRounds earlier, Schedule schedule, Lockstep<P> run, List<List<List<Object>>> states) {
-        for (int i = 0; i < earlier.size(); i++) {
-            EarlierRounds.Step step = earlier.steps().get(i);
-            String found = "the counterexample found among " + group(step.decoding());
-            try {
-                run.step(schedule.rounds().get(i));
-            } catch (StepException e) {
-                return Optional.of(
-                        new Execution.Undefined("in " + found + " an operation is not defined: " + e.getMessage()));
-            }
-            states.add(values(run));
-            if (Content.differ(values(run), step.decoding().states(Tense.AFTER))) {
-                return Optional.of(whyDifferent(step, found)
-                        .orElseThrow(() -> new AssertionError(found + " does not reproduce in "
-                                + step.relation().name() + ": the real code gives " + states + "\n" + schedule
-                                + "\nthe model says\n" + step.decoding().states(Tense.AFTER))));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Execution> whyDifferent(EarlierRounds.Step step, String found) {
-        if (chooses(step.relation())) {
-            return Optional.of(freeChoice(step.relation()));
-        }
-        return step.decoding()
-                .unscheduled()
-                .map(why -> found + " " + why)
-                .or(() -> Optional.of(found + SOME_INTEGERS).filter(any -> indexes(step.relation())))
-                .or(() -> broken(any -> true, step).map(each -> "in " + found + uncovered(each)))
-                .map(Execution.Undefined::new);
-    }
-
-    private static Execution freeChoice(RoundRelation relation) {
+    static Execution freeChoice(RoundRelation relation) {
         return new Execution.OnlyWithFreeChoice("in the model " + relation.name()
                 + " picks another of several messages than the code does when it runs");
     }
 
-    private static String uncovered(Definedness broken) {
+    static String uncovered(Definedness broken) {
         return " the code goes on with a value that proofs do not cover: " + broken.where() + " " + broken.what()
                 + " is false";
     }
@@ -502,7 +458,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether the round quantifies over integers, of which a model has only some. */
-    private static boolean indexes(RoundRelation relation) {
+    static boolean indexes(RoundRelation relation) {
         return relation.updates().stream()
                 .anyMatch(update -> Rewriting.contains(
                         update.value(),
@@ -607,7 +563,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 .flatMap(assumption -> watch.check(name, assumption.where(), assumption::allows, hearing));
     }
 
-    private static List<List<Object>> values(Lockstep<?> run) {
+    static List<List<Object>> values(Lockstep<?> run) {
         List<List<Object>> state = new ArrayList<>();
         for (Object[] process : run.values()) {
             state.add(Collections.unmodifiableList(Arrays.asList(process)));

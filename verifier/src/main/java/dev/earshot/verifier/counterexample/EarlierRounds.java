@@ -1,13 +1,21 @@
 package dev.earshot.verifier.counterexample;
 
 import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.RecordedCoins;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Tense;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +26,28 @@ record EarlierRounds(List<Step> steps) {
     static final EarlierRounds NONE = new EarlierRounds(List.of());
 
     /** @param structure the model, in the symbols of a single round */
-    record Step(RoundRelation relation, Structure structure, StructureReader decoding) {}
+    record Step(RoundRelation relation, Structure structure, StructureReader decoding) {
+        /** The first condition of the kind that is false in the round. */
+        Optional<Definedness> broken(Predicate<Definedness> kind) {
+            return relation.defined().stream()
+                    .filter(kind)
+                    .filter(each -> !Counterexamples.holds(each.closed(), structure))
+                    .findFirst();
+        }
+
+        /** Why the code may leave the round in another state than the model; empty if it may not. */
+        Optional<Execution> whyDifferent(String found) {
+            if (Counterexamples.chooses(relation)) {
+                return Optional.of(Counterexamples.freeChoice(relation));
+            }
+            return decoding.unscheduled()
+                    .map(why -> found + " " + why)
+                    .or(() -> Optional.of(found + Counterexamples.SOME_INTEGERS)
+                            .filter(any -> Counterexamples.indexes(relation)))
+                    .or(() -> broken(any -> true).map(each -> "in " + found + Counterexamples.uncovered(each)))
+                    .map(Execution.Undefined::new);
+        }
+    }
 
     static EarlierRounds of(RoundSystem system, ComposedObligation obligation, Structure model) {
         return new EarlierRounds(IntStream.range(0, obligation.step())
@@ -56,5 +85,40 @@ record EarlierRounds(List<Step> steps) {
             coins.addAll(steps.get(i).decoding().coins(steps.get(i).relation(), first + i));
         }
         return coins;
+    }
+
+    /** The first integer that leaves its type in these rounds. */
+    Optional<Definedness> overflow() {
+        return steps.stream()
+                .flatMap(step -> step.broken(Definedness::isInRange).stream())
+                .findFirst();
+    }
+
+    /**
+     * Executes the rounds, and adds their states. Says why, if the code does not do what the model says.
+     *
+     * @throws AssertionError if the code contradicts the model for no reason
+     */
+    Optional<Execution> follow(Schedule schedule, Lockstep<?> run, List<List<List<Object>>> states) {
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            String found = "the counterexample found among " + Counterexamples.group(step.decoding());
+            try {
+                run.step(schedule.rounds().get(i));
+            } catch (StepException e) {
+                return Optional.of(
+                        new Execution.Undefined("in " + found + " an operation is not defined: " + e.getMessage()));
+            }
+            List<List<Object>> reached = Counterexamples.values(run);
+            List<List<Object>> modelled = step.decoding().states(Tense.AFTER);
+            states.add(reached);
+            if (Content.differ(reached, modelled)) {
+                return Optional.of(step.whyDifferent(found)
+                        .orElseThrow(() -> new AssertionError(found + " does not reproduce in "
+                                + step.relation().name() + ": the real code gives " + states + "\n" + schedule
+                                + "\nthe model says\n" + modelled)));
+            }
+        }
+        return Optional.empty();
     }
 }
