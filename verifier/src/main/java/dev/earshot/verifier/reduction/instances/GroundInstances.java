@@ -90,13 +90,17 @@ final class GroundInstances {
                 take(new Instance(problem.schemes.laps(), use.arguments()), into);
             } else if (problem.definitions.hasEquation(use.symbol())
                     && ancestry(use).cost() <= cost) {
-                Definitions.Definition equation =
-                        problem.definitions.of(use.symbol()).get(0);
-                List<Term> values = new ArrayList<>(equation.denied().arguments());
-                Collections.addAll(values, equation.values(use));
-                take(new Instance(problem.schemes.example(equation.some()), values), into);
+                take(equation(use), into);
             }
         }
+    }
+
+    /** The instance that defines this use of a function that has an equation. */
+    Instance equation(Apply use) {
+        Definitions.Definition equation = problem.definitions.of(use.symbol()).get(0);
+        List<Term> values = new ArrayList<>(equation.denied().arguments());
+        Collections.addAll(values, equation.values(use));
+        return new Instance(problem.schemes.example(equation.some()), values);
     }
 
     private void take(Instance instance, Map<Instance, Term> into) {

@@ -29,6 +29,7 @@ public final class InstanceSearch {
     private final Problem problem;
     private final GroundInstances instances;
     private final Set<String> presupposed;
+    private final ExactCounts exact;
     private long steps;
 
     /** @param plain a sequent over plain sorts */
@@ -38,6 +39,7 @@ public final class InstanceSearch {
         this.problem = new Problem(common.sequent());
         this.instances = new GroundInstances(problem);
         problem.given.forEach(instance -> instances.add(instance, 0, new HashMap<>()));
+        this.exact = new ExactCounts(problem, instances);
     }
 
     /** All instances so far, with their formulas. */
@@ -62,19 +64,23 @@ public final class InstanceSearch {
      */
     public Map<Instance, Term> next(ToLongFunction<Term> model, long units) {
         Agenda agenda = new Agenda(units, instances.size());
-        Justification justification =
-                new Justification(problem, instances, new Valuation(problem, instances, model, agenda), agenda);
+        Valuation valuation = new Valuation(problem, instances, model, agenda);
+        Justification justification = new Justification(problem, instances, valuation, agenda);
         problem.roots.forEach(root -> justification.follow(root, Binding.NONE));
         Map<Instance, Term> added = new LinkedHashMap<>();
         Map<Instance, Integer> lacking = agenda.run();
-        lacking.forEach((instance, cost) -> instances.add(instance, cost, added));
+        List<Instance> refuting = exact.against(justification, valuation);
+        refuting.forEach(instance -> instances.add(instance, -1, added));
+        if (refuting.isEmpty()) {
+            lacking.forEach((instance, cost) -> instances.add(instance, cost, added));
+        }
         steps += agenda.steps();
         return added;
     }
 
     /** The work so far, in the solver's resource units. */
     public long effort() {
-        return steps + (long) UNITS_PER_TERM * instances.terms();
+        return steps + exact.effort() + (long) UNITS_PER_TERM * instances.terms();
     }
 
     /** Derives the schemes of this search from its premises, in a new kernel. */

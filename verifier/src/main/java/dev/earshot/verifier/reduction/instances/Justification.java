@@ -54,6 +54,7 @@ final class Justification {
     private final Agenda agenda;
     private final Overlaps overlaps;
     private final Topics topics;
+    private final SizeBounds sizes;
     private final Set<Reason> followed = new HashSet<>();
     private final Set<Term> reached = new HashSet<>();
     private final Set<Term> quantified = new HashSet<>();
@@ -68,6 +69,7 @@ final class Justification {
         this.agenda = agenda;
         this.topics = new Topics(problem, valuation, agenda);
         this.overlaps = new Overlaps(problem, instances, valuation, agenda, this);
+        this.sizes = new SizeBounds(problem, valuation);
         this.hasValueVariables = problem.names.all().stream()
                 .anyMatch(named -> named.variables().stream().anyMatch(it -> it.sort() != Sort.PID));
     }
@@ -81,6 +83,23 @@ final class Justification {
     @Nullable
     Cell mailbox(Apply use) {
         return topics.mailbox(use, Binding.NONE);
+    }
+
+    /** What the reasons so far ask of counts. */
+    SizeBounds sizes() {
+        return sizes;
+    }
+
+    /** The instances at this process of the universal formulas so far that lack only a process. */
+    List<Instance> universalsAt(Term process) {
+        List<Instance> all = new ArrayList<>();
+        for (Universal universal : domain(Sort.PID).universals) {
+            Binding binding = universal.binding().with(universal.binding().firstUnbound(), process);
+            if (binding.firstUnbound() < 0 && !universal.named().isCount()) {
+                all.add(new Instance(universal.scheme(), binding.terms()));
+            }
+        }
+        return all;
     }
 
     /** Justifies the value of a formula, which must not be open. */
@@ -160,6 +179,9 @@ final class Justification {
     private void comparison(Apply comparison, Binding binding) {
         Term left = comparison.argument(0);
         Term right = comparison.argument(1);
+        if (left.sort() == Sort.INT) {
+            sizes.note(comparison, binding);
+        }
         long difference = left.sort() == Sort.INT ? valuation.of(right, binding) - valuation.of(left, binding) : 0;
         if (left.sort() != Sort.INT || (comparison.is(Operator.EQ) && difference == 0)) {
             follow(left, binding);

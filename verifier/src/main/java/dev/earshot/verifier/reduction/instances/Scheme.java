@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction.instances;
 
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.kernel.DerivedFact;
@@ -14,18 +15,25 @@ public final class Scheme {
     }
 
     private final Clause clause;
+    private final Term subject;
     private final Rules rules;
 
     /** @param subject the term for which instances are made */
     Scheme(String origin, List<Var> variables, Term matrix, Term subject, Rules rules) {
         this.clause =
                 new Clause(origin, variables, matrix, variables.isEmpty() ? List.of() : List.of(List.of(subject)));
+        this.subject = subject;
         this.rules = rules;
     }
 
     /** The clause. Its pattern is not matched, since models choose the instances. */
     public Clause clause() {
         return clause;
+    }
+
+    /** The subject at these values of the variables. That of an overlap is the process in which the sets meet. */
+    Term subject(List<Term> values) {
+        return Rewriting.substitute(subject, Instance.substitution(clause.variables(), values));
     }
 
     Rules rules() {

@@ -38,8 +38,19 @@ import org.jspecify.annotations.Nullable;
  * and witnesses have their meaning. The rest of this package only chooses among their instances.
  */
 final class Schemes {
-    /** The processes that a count counts, or all the others. */
-    record Side(NamedBinder count, boolean isInside) {}
+    /**
+     * The processes that a count counts, or all the others.
+     *
+     * @param weight for how many sets it stands in an overlap
+     */
+    record Side(NamedBinder count, boolean isInside, int weight) {
+        Side(NamedBinder count, boolean isInside) {
+            this(count, isInside, 1);
+        }
+    }
+
+    /** A formula that counts so many times if it holds. */
+    private record Vote(Term formula, int weight) {}
 
     private record Key(String kind, List<?> of) {}
 
@@ -149,7 +160,7 @@ final class Schemes {
 
     private static Key key(List<Side> sides, int points, int depth) {
         List<Object> of = new ArrayList<>(List.of(points, depth));
-        sides.forEach(side -> of.addAll(List.of(side.count().name(), side.isInside())));
+        sides.forEach(side -> of.addAll(List.of(side.count().name(), side.isInside(), side.weight())));
         return new Key("overlap", of);
     }
 
@@ -166,13 +177,14 @@ final class Schemes {
         overlaps.put(function, sides);
         Term common = apply(function, List.<Term>copyOf(variables));
         Term total = integer(points);
-        List<Term> memberships = new ArrayList<>();
+        List<Vote> memberships = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {
             Side side = sides.get(i);
-            total = add(total, size(side, apply(side.count().name(), List.<Term>copyOf(parameters.get(i)))));
-            memberships.add(member(side, joined(parameters.get(i), List.of(common))));
+            Term count = apply(side.count().name(), List.<Term>copyOf(parameters.get(i)));
+            total = add(total, mul(side.weight(), size(side, count)));
+            memberships.add(new Vote(member(side, joined(parameters.get(i), List.of(common))), side.weight()));
         }
-        singles.forEach(point -> memberships.add(eq(common, point)));
+        singles.forEach(point -> memberships.add(new Vote(eq(common, point), 1)));
         Term matrix = or(le(total, mul(depth - 1, n())), atLeast(depth, memberships));
         return new Scheme("large sets meet", variables, matrix, common, it -> {
             List<DerivedFact> facts = new ArrayList<>();
@@ -180,7 +192,8 @@ final class Schemes {
             for (int i = 0; i < sides.size(); i++) {
                 NamedBinder count = sides.get(i).count();
                 Map<Var, Term> renamed = Instance.substitution(count.parameters(), parameters.get(i));
-                room = sub(room, size(sides.get(i), Rewriting.substitute(count.binder(), renamed)));
+                Term size = size(sides.get(i), Rewriting.substitute(count.binder(), renamed));
+                room = sub(room, mul(sides.get(i).weight(), size));
                 facts.addAll(it.meaning(count, joined(parameters.get(i), List.of(common))));
             }
             facts.add(it.kernel().count(common, room, -1, List.<Term>copyOf(singles)));
@@ -251,16 +264,17 @@ final class Schemes {
         return side.isInside() ? condition : not(condition);
     }
 
-    private static Term at(NamedBinder named, List<? extends Term> scope) {
+    static Term at(NamedBinder named, List<? extends Term> scope) {
         return Rewriting.substitute(named.body(), Instance.substitution(named.scope(), scope));
     }
 
-    private static Term atLeast(int least, List<Term> formulas) {
-        if (least <= 0 || least > formulas.size()) {
+    private static Term atLeast(int least, List<Vote> votes) {
+        if (least <= 0 || least > votes.stream().mapToInt(Vote::weight).sum()) {
             return Literal.of(least <= 0);
         }
-        List<Term> rest = formulas.subList(1, formulas.size());
-        return or(and(formulas.get(0), atLeast(least - 1, rest)), atLeast(least, rest));
+        Vote first = votes.get(0);
+        List<Vote> rest = votes.subList(1, votes.size());
+        return or(and(first.formula(), atLeast(least - first.weight(), rest)), atLeast(least, rest));
     }
 
     static List<Term> joined(List<? extends Term> first, List<? extends Term> second) {

@@ -50,6 +50,7 @@ public record ProofStrategy(
                     .with(EncodingFeature.LARGE_SETS),
             new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
             byModels(Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
+            byModels(Stage.SHORT, 3).onlyFor(StrategyApplicability.COMPARED_TALLIES),
             new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .onlyFor(StrategyApplicability.COUNTS),

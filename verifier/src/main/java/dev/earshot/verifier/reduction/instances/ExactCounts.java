@@ -1,0 +1,205 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.regions.LinearBound;
+import dev.earshot.verifier.reduction.regions.SizeConflictFinder;
+import dev.earshot.verifier.reduction.regions.SizeConflictFinder.Conflict;
+import dev.earshot.verifier.reduction.regions.VennDiagram;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Refutes a model whose counts no group can have. It looks at all counts together, and so follows arguments about
+ * pluralities and sums, for which no few large sets need to meet.
+ *
+ * <p>The model's universal formulas say which Venn regions of the counted sets a process can be in. If the bounds on the
+ * counts do not fit those regions, the answer is one {@linkplain Schemes#overlap weighted overlap}, with the instances
+ * that rule its witness out.
+ */
+final class ExactCounts {
+    /** Stands for any process. */
+    static final Var ANYBODY = Var.fresh("e", Sort.PID);
+
+    /**
+     * A formula about {@link #ANYBODY}.
+     *
+     * @param uses the applications in it that depend on that process
+     */
+    private record Open(Term formula, List<Apply> uses) {}
+
+    private final Problem problem;
+    private final GroundInstances instances;
+    private final Map<Instance, Open> facts = new HashMap<>();
+    private final Map<Apply, Open> members = new HashMap<>();
+    private long steps;
+
+    ExactCounts(Problem problem, GroundInstances instances) {
+        this.problem = problem;
+        this.instances = instances;
+    }
+
+    /** The work so far, in the solver's resource units. */
+    long effort() {
+        return steps;
+    }
+
+    /** New instances that the model's reasons contradict; none if its counts fit. */
+    List<Instance> against(Justification justification, Valuation valuation) {
+        List<LinearBound> bounds = justification.sizes().linear();
+        List<Apply> counts = justification.sizes().counts(bounds);
+        if (counts.isEmpty()) {
+            return List.of();
+        }
+        List<Instance> known = facts(counts, justification);
+        VennDiagram diagram = new VennDiagram(
+                counts.stream().map(count -> member(count).formula()).toList(),
+                known.stream().map(fact -> fact(fact).formula()).toList(),
+                term -> isKnown(term, valuation) ? OptionalLong.of(valuation.of(term)) : OptionalLong.empty());
+        SizeConflictFinder finder = new SizeConflictFinder(List.copyOf(counts), bounds, diagram);
+        List<Instance> refuting =
+                finder.find().map(conflict -> lemma(conflict, counts, known)).orElse(List.of());
+        steps += finder.steps() / 2;
+        return refuting.stream().filter(it -> instances.formula(it) == null).toList();
+    }
+
+    /** Whether the solver has each application in the ground term, or one with equal arguments. */
+    private static boolean isKnown(Term term, Valuation valuation) {
+        if (!(term instanceof Apply apply)) {
+            return term instanceof Literal;
+        }
+        return apply.arguments().stream().allMatch(argument -> isKnown(argument, valuation))
+                && (!(apply.symbol() instanceof Function) || valuation.representative(apply, Binding.NONE) != null);
+    }
+
+    /** What holds of every process, with the meanings of the symbols in it. A fact with counts of its own is left out. */
+    private List<Instance> facts(List<Apply> counts, Justification justification) {
+        Set<Term> receivers = new LinkedHashSet<>();
+        counts.forEach(count -> receivers.addAll(count.arguments()));
+        receivers.removeIf(argument -> argument.sort() != Sort.PID);
+        Deque<Instance> open = new ArrayDeque<>(justification.universalsAt(ANYBODY));
+        Deque<Apply> uses = new ArrayDeque<>();
+        counts.forEach(count -> uses.addAll(member(count).uses()));
+        Set<Apply> seen = new HashSet<>();
+        Set<Instance> known = new LinkedHashSet<>();
+        while (!open.isEmpty() || !uses.isEmpty()) {
+            steps++;
+            if (open.isEmpty()) {
+                Apply use = uses.poll();
+                open.addAll(seen.add(use) ? meaning(use, receivers, justification.processes()) : List.of());
+            } else {
+                Instance fact = open.poll();
+                if (fact(fact).uses().stream().noneMatch(this::isCount) && known.add(fact)) {
+                    uses.addAll(fact(fact).uses());
+                }
+            }
+        }
+        return List.copyOf(known);
+    }
+
+    /** The equation of a function; or that an existential formula holds if one of the model's processes is an example. */
+    private List<Instance> meaning(Apply use, Collection<Term> receivers, Collection<Term> processes) {
+        if (problem.definitions.hasEquation(use.symbol())) {
+            boolean isOfAnybody =
+                    use.arguments().stream().allMatch(it -> it.free().isEmpty() || it.equals(ANYBODY));
+            return isOfAnybody ? List.of(instances.equation(use)) : List.of();
+        }
+        NamedBinder some = problem.names.of(use.symbol());
+        if (some == null
+                || some.isCount()
+                || problem.hasCount(some)
+                || some.variables().size() > 1
+                || some.variables().get(0).sort() != Sort.PID) {
+            return List.of();
+        }
+        Var variable = some.variables().get(0);
+        List<Apply> heard = applications(some.body()).stream()
+                .filter(it -> ((Function) it.symbol()).role() == Role.HEARD)
+                .toList();
+        if (heard.stream().anyMatch(it -> !it.argument(0).equals(variable))) {
+            return List.of();
+        }
+        return (heard.isEmpty() ? processes : receivers)
+                .stream()
+                        .map(it -> new Instance(
+                                problem.schemes.example(some), Schemes.joined(use.arguments(), List.of(it))))
+                        .toList();
+    }
+
+    private List<Instance> lemma(Conflict conflict, List<Apply> counts, List<Instance> known) {
+        List<Schemes.Side> sides = new ArrayList<>();
+        List<Term> values = new ArrayList<>();
+        long depth = conflict.most() + 1;
+        for (int i = 0; i < counts.size(); i++) {
+            long weight = conflict.weights().get(i);
+            if (weight != 0) {
+                sides.add(new Schemes.Side(named(counts.get(i)), weight > 0, (int) Math.abs(weight)));
+                values.addAll(counts.get(i).arguments());
+                depth += Math.max(0, -weight);
+            }
+        }
+        Scheme overlap = problem.schemes.overlap(sides, 0, (int) depth);
+        Term witness = overlap.subject(values);
+        List<Instance> all = new ArrayList<>(List.of(new Instance(overlap, values)));
+        for (int index : conflict.facts()) {
+            Instance fact = known.get(index);
+            all.add(new Instance(
+                    fact.scheme(),
+                    fact.values().stream()
+                            .map(value -> Rewriting.substitute(value, ANYBODY, witness))
+                            .toList()));
+        }
+        return all;
+    }
+
+    private Open member(Apply count) {
+        return members.computeIfAbsent(
+                count, any -> open(Schemes.at(named(count), Schemes.joined(count.arguments(), List.of(ANYBODY)))));
+    }
+
+    private Open fact(Instance instance) {
+        return facts.computeIfAbsent(instance, any -> open(instance.formula()));
+    }
+
+    private Open open(Term formula) {
+        List<Apply> uses = applications(formula);
+        steps += 40L * uses.size();
+        return new Open(formula, uses);
+    }
+
+    private static List<Apply> applications(Term formula) {
+        List<Apply> uses = new ArrayList<>();
+        Rewriting.visit(formula, part -> {
+            if (part instanceof Apply use
+                    && use.symbol() instanceof Function
+                    && !use.free().isEmpty()) {
+                uses.add(use);
+            }
+        });
+        return uses;
+    }
+
+    private boolean isCount(Apply use) {
+        return use.sort() == Sort.INT && problem.names.of(use.symbol()) != null;
+    }
+
+    private NamedBinder named(Apply count) {
+        return Objects.requireNonNull(problem.names.of(count.symbol()));
+    }
+}
