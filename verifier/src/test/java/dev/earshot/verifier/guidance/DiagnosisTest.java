@@ -323,7 +323,7 @@ class DiagnosisTest {
                                 || g.count(q -> q.right().index() < p.position()) == p.position()))),
                 "positions");
 
-        assertThat(next(claim)).startsWith("Take changes no field of \"positions\", so no lemma about it helps");
+        assertThat(next(claim)).startsWith("Show changes no field of \"positions\", so no lemma about it helps");
     }
 
     @Test
