@@ -2,52 +2,88 @@ package dev.earshot.log.clock;
 
 import dev.earshot.log.data.ConfiguredMember;
 import dev.earshot.log.data.LogBatch;
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The time that a member gives to the next batch of one log, in milliseconds since 1970.
  *
- * <p>That is the <i>date</i>, which the clocks of a majority of the voters have reached. If the log's time is beyond the
- * date, it can neither fall nor wait. It is then <i>carried</i> on by the steady clock, a little slower, so that the date
- * gains on it.
+ * <p>That is the earliest date that the {@link DateBounds} allow. New keys are prolonged by the <i>doubt</i>, which reaches
+ * to the latest one. If the log's time is beyond the earliest date already, it can neither fall nor wait. It is then
+ * <i>carried</i> on, a little slower than real time.
  *
- * <p>Where the clocks leave the date open, the time takes the earlier one, so that no key ends early. It may then jump
- * forward later, so new keys are prolonged by the <i>doubt</i>: how much later the date may be.
+ * <p>Invariant, within the {@link #TOLERANCE}: the time gains on real time only by rising to a date that has come, and a
+ * key's life is counted from a date that is not earlier than its request. So no key ends early.
  */
 public final class LogClock {
+    /** This member's own clock stands for a date that is so close, which keeps the delay of frames out of the time. */
+    private static final long TOLERANCE = 250;
+
     /** Carried time loses one part in so many. */
     private static final long SLEW = 1000;
 
-    /** A clock that is further ahead of the log than a day is taken to be wrong. */
+    /** Keys are not prolonged by more than a day for a clock that is further from the log's time than the other. */
     private static final long MOST_DOUBT = 86_400_000;
 
-    /** A majority of the clocks shows at least the first, and a majority at most the second. */
-    private record Range(long earliest, long latest) {}
-
     private final MemberClocks clocks;
+    private final OwnClock own;
     private final Supplier<List<ConfiguredMember>> voters;
-    private final Predicate<String> isReachable;
+    private List<ConfiguredMember> seats = List.of();
+    private DateBounds date;
     private long applied;
     private long anchor;
     private long anchoredAt;
     private long doubt;
     private boolean hasProposed;
-    private long[] readings = {};
 
     /** That of a log with these voters. */
-    public LogClock(MemberClocks clocks, Supplier<List<ConfiguredMember>> voters, Predicate<String> isReachable) {
+    public LogClock(MemberClocks clocks, Supplier<List<ConfiguredMember>> voters) {
         this.clocks = clocks;
         this.voters = voters;
-        this.isReachable = isReachable;
+        own = clocks.own;
+        date = new DateBounds(clocks, Set.of());
     }
 
-    /** Whether a majority of the voters was heard. If their clocks differ, the others get a moment to speak too. */
+    /** Takes in the present round of the clocks. */
+    public void update() {
+        followVoters();
+        date.update();
+    }
+
+    /** Bounds from other voters are forgotten, since a majority of those may have gone wrong after they were replaced. */
+    @SuppressWarnings("ReferenceEquality") // the list is the same object until the configuration changes
+    private void followVoters() {
+        if (voters.get() != seats) {
+            seats = voters.get();
+            Set<String> names = seats.stream().map(ConfiguredMember::name).collect(Collectors.toSet());
+            date = names.equals(date.voters) ? date : new DateBounds(clocks, names);
+        }
+    }
+
+    /** Reads the clocks, and says whether a batch can get a time. If they differ, more get a moment to be heard. */
     public boolean isKnown() {
-        long now = clocks.readOwn();
-        return hasMajority() && !(clocks.isSettling(now) && doubt(time(now), now) > WallClockEstimate.TOLERANCE);
+        read();
+        return date.exist() && !(clocks.isSettling() && doubt(time()) > TOLERANCE);
+    }
+
+    private void read() {
+        clocks.readOwn();
+        update();
+    }
+
+    /** The time for a batch, right after {@link #isKnown} has said yes. It does not read the clocks again. */
+    public long propose() {
+        long time = time();
+        if (time != carried()) {
+            anchor = time;
+            anchoredAt = own.least();
+        }
+        hasProposed = true;
+        long behind = doubt(time);
+        doubt = behind > Math.max(MOST_DOUBT, time - date.earliest()) ? 0 : behind;
+        return time;
     }
 
     /** How far the time that was last proposed may be behind the date. */
@@ -55,110 +91,59 @@ public final class LogClock {
         return doubt;
     }
 
-    private long doubt(long time, long now) {
-        long latest = range(now, true).latest();
-        long behind = latest - Math.max(time, applied);
-        boolean isOwn = time == clocks.own(now) && behind <= WallClockEstimate.TOLERANCE;
+    private long doubt(long time) {
+        long behind = date.latest() - Math.max(time, applied);
+        boolean isOwn = time == own.wall() && behind <= TOLERANCE;
         return isOwn || behind < 0 ? 0 : behind;
-    }
-
-    private boolean hasMajority() {
-        List<ConfiguredMember> all = voters.get();
-        int heard = 0;
-        for (ConfiguredMember voter : all) {
-            heard += counts(voter.name()) ? 1 : 0;
-        }
-        return 2 * heard > all.size();
-    }
-
-    private boolean counts(String voter) {
-        return clocks.isSelf(voter) || (clocks.hasHeard(voter) && isReachable.test(voter));
     }
 
     /** The log has this time after the batch. It is carried on from there, unless this member carried it there. */
     public void applied(LogBatch batch, long time) {
         applied = time;
+        followVoters();
         if (batch.time() != 0 && !(hasProposed && clocks.isSelf(batch.proposer()))) {
-            restored(time);
+            carryFrom(time);
         }
     }
 
-    /** The log has this time after a snapshot. */
+    /** The log has this time after a snapshot, which may have skipped changes of the voters. */
     public void restored(long time) {
         applied = time;
-        anchor = time;
-        anchoredAt = clocks.steady();
+        carryFrom(time);
+        date = new DateBounds(clocks, date.voters);
     }
 
-    /** The time for a batch that this member proposes. */
-    public long propose() {
-        long now = clocks.readOwn();
-        long time = time(now);
-        if (time != carried(now)) {
-            anchor = time;
-            anchoredAt = now;
-        }
-        hasProposed = true;
-        long behind = doubt(time, now);
-        doubt = behind > MOST_DOUBT ? 0 : behind;
-        return time;
+    private void carryFrom(long time) {
+        clocks.readOwn();
+        anchor = time;
+        anchoredAt = own.least();
     }
 
     /** The time that a batch would get now. */
     public long millis() {
-        return time(clocks.readOwn());
+        read();
+        return date.exist() ? time() : carried();
     }
 
-    /** How far the log's time is ahead of the date; 0 if late frames could explain it. */
+    /** How far the log's time is ahead of the date; 0 if that is little, or not known. */
     public long skew() {
-        long now = clocks.readOwn();
-        long skew = hasMajority() ? time(now) - date(range(now, false), now, true) : 0;
-        return skew > MemberClocks.FAR ? skew : 0;
+        read();
+        return date.exist() && time() - date.latest() > MemberClocks.FAR ? time() - earliest() : 0;
     }
 
-    private long time(long now) {
-        long carried = carried(now);
-        if (!hasMajority()) {
-            return carried;
-        }
-        Range range = range(now, false);
-        long date = date(range, now, !hasProposed);
-        // late frames make the other clocks seem behind
-        long limit = Math.max(range.latest(), Math.min(clocks.own(now), range.latest() + MemberClocks.FAR));
-        // a steady clock that is fast must not take the log beyond the clocks
-        long continued = applied > limit + 2 * WallClockEstimate.TOLERANCE ? carried : Math.min(carried, limit);
-        return continued > date + WallClockEstimate.TOLERANCE ? continued : date;
+    private long time() {
+        // a monotonic clock that is fast must not take the log beyond the date
+        boolean isAhead = applied > date.latest() + 2 * TOLERANCE;
+        long continued = isAhead ? carried() : Math.min(carried(), date.latest());
+        return continued > earliest() + TOLERANCE ? continued : earliest();
     }
 
-    private long carried(long now) {
-        long elapsed = now - anchoredAt;
+    private long earliest() {
+        return Math.abs(own.wall() - date.earliest()) <= TOLERANCE ? own.wall() : date.earliest();
+    }
+
+    private long carried() {
+        long elapsed = own.least() - anchoredAt;
         return anchor + elapsed - elapsed / SLEW;
-    }
-
-    /** With a voter down, two clocks may disagree. The later one counts only if the log refutes the earlier. */
-    private long date(Range range, long now, boolean mayBeLatest) {
-        long behind = carried(now) - range.earliest();
-        boolean isRefuted = behind > MemberClocks.FAR && behind > range.latest() - carried(now);
-        long date = mayBeLatest && isRefuted ? range.latest() : range.earliest();
-        return Math.abs(clocks.own(now) - date) <= WallClockEstimate.TOLERANCE ? clocks.own(now) : date;
-    }
-
-    /** A voter that is down counts as it was last heard, which settles which of two other clocks is wrong. */
-    private Range range(long now, boolean atMost) {
-        List<ConfiguredMember> all = voters.get();
-        readings = readings.length < all.size() ? new long[all.size()] : readings;
-        int count = 0;
-        for (ConfiguredMember voter : all) {
-            long reading = clocks.hasHeard(voter.name()) ? clocks.of(voter.name(), now, atMost) : MemberClocks.UNTOLD;
-            if (reading != MemberClocks.UNTOLD) {
-                readings[count++] = reading;
-            }
-        }
-        if (count == 0) {
-            return new Range(clocks.own(now), clocks.own(now));
-        }
-        Arrays.sort(readings, 0, count);
-        int majority = Math.min(count, all.size() / 2 + 1);
-        return new Range(readings[count - majority], readings[majority - 1]);
     }
 }

@@ -7,212 +7,208 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wall clocks of a host and of the members whose frames it gets. All times are milliseconds.
+ * The wall clocks of a host and of the other members, as they stood at one moment. All times are milliseconds.
  *
- * <p>A frame may be late, so its reading is only a lower bound. The answer to an <i>echo</i> gives an upper bound too,
- * since it was read after the echo left. Echoes are sent after a pause, and while a clock differs from this member's.
+ * <p>A frame may be late by any time, so only the answer to an <i>echo</i> is a reading: it was taken after the echo left
+ * and before the answer came. The host asks in <i>rounds</i>. A clock counts in a round if one reading came shortly
+ * before the round began, and another was asked for in it. Its {@link Span} covers both.
+ *
+ * <p>Invariant: a clock that was right when the round began has a span that holds the date, unless it was wrong at both
+ * readings. So the spans of a round may be compared, whereas readings of different times could all be wrong in turn.
  */
 public final class MemberClocks {
     /** The reading of a member whose frames have none, as before version 2 of the wire. */
     static final long UNTOLD = 0;
-    /** A clock that differs by more than this is wrong, since frames are seldom so late. */
+
+    /** A clock that differs by more than this is reported. */
     static final long FAR = 5000;
 
-    private static final long MILLI = 1_000_000;
+    /** The least length of a round, so that a briefer jump shows in only one of two readings. */
+    private static final long SETTLING = 2000;
 
-    /** A clock that keeps jumping is wrong, so the log waits after no more jumps in a row. */
-    private static final int MOST_JUMPS = 3;
+    /** A clock shows at least {@code OwnClock.least() + low}, and at most {@code OwnClock.most() + high}. */
+    record Span(long low, long high) {}
+
+    private record Reading(long round, long askedAt, Span span) {}
+
+    private static final class Peer {
+        @Nullable
+        Reading beforeRound;
+
+        @Nullable
+        Reading last;
+
+        boolean isReported;
+    }
+
+    final OwnClock own;
 
     private final String name;
-
-    private final LongSupplier nanos;
-    private final LongSupplier millis;
     private final Consumer<String> notices;
-    private final long timeout;
-    /** Null for a member that was heard, but tells no time. */
-    private final Map<String, @Nullable WallClockEstimate> others = new HashMap<>();
+    private final long roundLength;
+    private final String echoPrefix;
+    private final Map<String, Peer> peers = new HashMap<>();
 
-    private WallClockEstimate own;
-    private long monotonic;
-    private long steadyNanos;
+    private long round;
+    private long roundBeganAt;
+    private Span ownSpan;
 
-    /** When the steady clock may last have missed some time, or -1. */
-    private long pausedAt = -1;
+    /** Whether a member needs the next round for its second reading. */
+    private boolean hasNewcomer;
 
-    /** The prefix of echoes and its number, which differ after each start and pause. */
-    private String echo;
+    /** The first round since the start or the last pause. */
+    private long firstRound;
 
-    private long epoch;
-    private long jumpedAt;
-    private int jumps;
+    private long settlingSince;
+    private long unsettledJump;
+    private long changes;
 
     /** Those of a host that calls {@link #readOwn} several times in each timeout, which is in nanoseconds. */
     public MemberClocks(
             String name, long boot, LongSupplier nanos, LongSupplier millis, Consumer<String> notices, long timeout) {
         this.name = name;
-        epoch = boot;
-        echo = "#" + Long.toHexString(boot) + "@";
-        this.nanos = nanos;
-        this.millis = millis;
         this.notices = notices;
-        this.timeout = timeout;
-        monotonic = nanos.getAsLong();
-        own = new WallClockEstimate(millis.getAsLong(), 0);
+        long timeoutMillis = timeout / 1_000_000;
+        roundLength = Math.max(SETTLING, 2 * timeoutMillis);
+        echoPrefix = "#" + Long.toHexString(boot) + "@";
+        own = new OwnClock(nanos, millis, timeoutMillis + FAR);
+        ownSpan = new Span(own.wall(), own.wall());
     }
 
-    /** The monotonic clock, less its long gaps: a pause cannot be told from a jump, so the others are heard anew. */
-    long steady() {
-        long gap = nanos.getAsLong() - monotonic;
-        monotonic += gap;
-        if (gap < 0 || gap > timeout + FAR * MILLI) {
-            others.clear();
-            paused();
-            own = new WallClockEstimate(millis.getAsLong(), steadyNanos / MILLI);
-        } else {
-            steadyNanos += gap;
-        }
-        return steadyNanos / MILLI;
-    }
-
-    /** Reads this member's wall clock, and returns the steady one. */
-    public long readOwn() {
-        long now = steady();
-        long before = own.unsettled(0);
-        if (own.read(millis.getAsLong(), now)) {
-            jumps = now - jumpedAt > WallClockEstimate.SETTLING ? 1 : jumps + 1;
-            jumpedAt = now;
-            if (jumps <= MOST_JUMPS) {
-                suspectSuspend();
-            } else {
-                raiseCeilings(before);
-            }
-        }
-        return now;
-    }
-
-    private void paused() {
-        pausedAt = steadyNanos / MILLI;
-        echo = "#" + Long.toHexString(++epoch) + "@";
-    }
-
-    private void suspectSuspend() {
-        paused();
-        for (WallClockEstimate other : others.values()) {
-            if (other != null && other.isFresh) {
-                other.isFresh = false;
-                other.lastFresh = other.at(0);
-            }
-        }
-    }
-
-    /** The jump from this offset may still be a suspend, in which the other clocks have moved as far. */
-    private void raiseCeilings(long before) {
-        for (WallClockEstimate other : others.values()) {
-            if (other != null) {
-                long lead = Math.max(0, other.unsettled(0) - before);
-                other.ceiling = Math.max(other.ceiling, own.unsettled(0) + lead);
-            }
-        }
-    }
-
-    /** Takes the time in a member's frame. */
-    public void heard(String member, long reading) {
-        long now = readOwn();
-        if (reading == UNTOLD) {
-            others.put(member, null);
+    /** Reads this member's clocks. After a pause, no earlier reading of another member counts. */
+    public void readOwn() {
+        if (!own.read()) {
             return;
         }
-        WallClockEstimate clock = others.get(member);
-        if (clock == null) {
-            clock = new WallClockEstimate(reading, now);
-            others.put(member, clock);
+        peers.values().forEach(peer -> peer.last = null);
+        beginRound();
+        firstRound = round;
+        // a clock that keeps jumping must not make the log wait for ever
+        if (own.least() - settlingSince > 2 * SETTLING) {
+            settlingSince = own.least();
+            unsettledJump = own.jump();
         }
-        if (!clock.isFresh) {
-            clock.expectRise(now);
-        }
-        clock.read(reading, now);
-        clock.agrees = Math.abs(reading - own.unsettled(now)) <= WallClockEstimate.TOLERANCE;
-        if (clock.agrees) {
-            clock.ceiling = own.unsettled(0);
-            clock.isFresh |= pausedAt < 0;
-        }
-        report(member, clock, now);
     }
 
-    /** Whether to send the member an echo. */
+    /** Whether the next round is due. The logs take what they need of this one first. */
+    public boolean isRoundOver() {
+        return hasNewcomer || own.most() - roundBeganAt >= roundLength;
+    }
+
+    /** Begins the next round. */
+    public void nextRound() {
+        readOwn();
+        beginRound();
+    }
+
+    private void beginRound() {
+        round++;
+        changes++;
+        hasNewcomer = false;
+        roundBeganAt = own.most();
+        ownSpan = new Span(own.wall() - own.least(), own.wall() - own.most());
+        for (Peer peer : peers.values()) {
+            boolean isRecent = peer.last != null && own.most() - peer.last.askedAt() <= 2 * roundLength;
+            peer.beforeRound = isRecent ? peer.last : null;
+        }
+    }
+
+    /** The number of the present round, from 0. */
+    public long round() {
+        return round;
+    }
+
+    /** Whether the member has yet to answer in this round. */
     public boolean wantsEcho(String member) {
-        WallClockEstimate clock = others.get(member);
-        return clock != null && !(clock.isFresh && clock.agrees);
+        Peer peer = peers.get(member);
+        return peer == null || peer.last == null || peer.last.round() != round;
     }
 
     /** The name of the log in an echo that leaves now. */
     public String echo() {
-        return echo + steady();
+        readOwn();
+        return echoPrefix + round + "@" + own.most();
     }
 
-    /** The frame with this reading says that the member has no such log. Returns whether that makes its clock count. */
-    public boolean answered(String member, String log, long reading) {
-        WallClockEstimate clock = others.get(member);
-        String number = log.startsWith(echo) ? log.substring(echo.length()) : "";
-        if (clock == null || !number.matches("\\d{1,18}")) {
+    /** A frame with this wall clock says that the member has no such log. Returns whether that is a reading. */
+    public boolean answered(String member, String log, long wall) {
+        int split = log.indexOf('@', echoPrefix.length());
+        if (split < 0 || !log.startsWith(echoPrefix)) {
             return false;
         }
-        long sent = Long.parseLong(number);
-        // an echo that has waited at a paused member would add that pause to a ceiling which still holds
-        boolean isLate = steadyNanos / MILLI - sent > timeout / MILLI;
-        if (isLate && clock.isFresh && clock.atMost(0) <= clock.ceiling + WallClockEstimate.TOLERANCE) {
+        try {
+            long askedIn = Long.parseLong(log, echoPrefix.length(), split, 10);
+            return take(member, askedIn, Long.parseLong(log, split + 1, log.length(), 10), wall);
+        } catch (NumberFormatException notAnEcho) {
             return false;
         }
-        boolean mayBeOld = jumps > MOST_JUMPS && sent <= jumpedAt;
-        clock.ceiling = mayBeOld ? Math.max(clock.ceiling, reading - sent) : reading - sent;
-        if (clock.isFresh) {
+    }
+
+    private boolean take(String member, long askedIn, long askedAt, long wall) {
+        readOwn();
+        Peer peer = peers.computeIfAbsent(member, it -> new Peer());
+        long oldestRound = peer.last == null ? firstRound : peer.last.round();
+        if (askedIn < oldestRound || own.most() - askedAt > roundLength) {
             return false;
         }
-        clock.isFresh = true;
-        // unless this clock has jumped too, there was no suspend, and what is known of the others still holds
-        boolean hasJumped = clock.ceiling > clock.lastFresh + WallClockEstimate.TOLERANCE;
-        for (WallClockEstimate other : others.values()) {
-            if (other != null) {
-                other.isFresh |= !hasJumped && other.lastFresh != Long.MIN_VALUE;
-                other.lastFresh = Long.MIN_VALUE;
-            }
-        }
+        long shown = wall == UNTOLD ? own.wall() : wall;
+        peer.last = new Reading(askedIn, askedAt, new Span(shown - own.least(), shown - askedAt));
+        hasNewcomer |= peer.beforeRound == null;
+        changes++;
+        report(member, peer);
         return true;
     }
 
-    /** Whether the start or a pause is so recent that more clocks may yet be heard. */
-    boolean isSettling(long now) {
-        return now - pausedAt <= WallClockEstimate.SETTLING;
+    /** The member's clock in this round, or null if it does not count. */
+    @Nullable
+    Span span(String member) {
+        if (isSelf(member)) {
+            return new Span(ownSpan.low() - (isSettling() ? unsettledJump : 0), ownSpan.high());
+        }
+        Peer peer = peers.get(member);
+        if (peer == null || peer.beforeRound == null || peer.last == null || peer.last.round() != round) {
+            return null;
+        }
+        Span first = peer.beforeRound.span();
+        Span second = peer.last.span();
+        return new Span(Math.min(first.low(), second.low()), Math.max(first.high(), second.high()));
     }
 
-    private void report(String member, WallClockEstimate clock, long now) {
-        long ahead = clock.at(now) - own.at(now);
-        boolean differs = Math.abs(ahead) > (clock.isReported ? FAR / 2 : FAR);
-        if (differs != clock.isReported && clock.isSettled(now)) {
-            clock.isReported = differs;
-            notices.accept("the clock of " + member
-                    + (differs
-                            ? " is " + (Math.abs(ahead) + 500) / 1000 + (ahead > 0 ? " s ahead of" : " s behind")
-                                    + " that of " + name + "; set the one that is wrong"
-                            : " agrees with that of " + name + " again"));
-        }
+    /** Whether the start or a pause is so recent that more clocks may yet be heard, or this one may jump back. */
+    boolean isSettling() {
+        return own.least() - settlingSince < SETTLING;
     }
 
     boolean isSelf(String member) {
         return member.equals(name);
     }
 
-    boolean hasHeard(String member) {
-        WallClockEstimate clock = others.get(member);
-        return clock == null ? isSelf(member) || others.containsKey(member) : clock.isFresh;
+    /** Changes with each pause. */
+    long firstRound() {
+        return firstRound;
     }
 
-    long own(long now) {
-        return own.at(now);
+    /** Changes whenever a span does. */
+    long version() {
+        return 2 * changes + (isSettling() ? 0 : 1);
     }
 
-    long of(String member, long now, boolean atMost) {
-        WallClockEstimate clock = isSelf(member) ? own : others.get(member);
-        return clock == null ? UNTOLD : atMost ? clock.atMost(now) : clock.at(now);
+    private void report(String member, Peer peer) {
+        Span span = span(member);
+        if (span == null) {
+            return;
+        }
+        long ahead = own.least() + span.low() - own.wall();
+        long behind = own.wall() - own.most() - span.high();
+        long distance = Math.max(ahead, behind);
+        boolean differs = distance > (peer.isReported ? FAR / 2 : FAR);
+        if (differs != peer.isReported) {
+            peer.isReported = differs;
+            notices.accept("the clock of " + member
+                    + (differs
+                            ? " is " + (distance + 500) / 1000 + (ahead > 0 ? " s ahead of" : " s behind") + " that of "
+                                    + name + "; set the one that is wrong"
+                            : " agrees with that of " + name + " again"));
+        }
     }
 }

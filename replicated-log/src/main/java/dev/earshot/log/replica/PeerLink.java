@@ -7,6 +7,8 @@ import java.util.List;
 
 /** Another member, as all logs of a host see it: whether it is reachable, and what waits to be sent to it. */
 final class PeerLink {
+    static final long NO_ROUND = -1;
+
     final String name;
     final InFlightMessages transit;
 
@@ -28,6 +30,9 @@ final class PeerLink {
 
     /** The number of logs in which it has a seat. */
     int seats;
+
+    /** The round in which it was asked for its clock. Each tick forgets that, since the echo may be lost. */
+    long askedIn = NO_ROUND;
 
     boolean urgent;
     boolean sentSinceTick;

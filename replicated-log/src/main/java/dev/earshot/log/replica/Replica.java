@@ -71,8 +71,7 @@ public final class Replica {
         election = new LeaderElection(host, state, peers);
         clock = new LogClock(
                 host.clocks,
-                () -> state.isBlank() ? List.of() : state.membership.head().voters(),
-                name -> host.contact(name).reachable);
+                () -> state.isBlank() ? List.of() : state.membership.head().voters());
         proposals = new ProposalQueue(host, state, clock, election);
         progress = new ProgressTracker(host, log, state, peers, election, proposals);
         requests = new RequestRouter(host, state, peers, election, proposals);
@@ -151,6 +150,11 @@ public final class Replica {
         }
         ConfiguredMember leader = state.membership.latest().voters().get(0);
         return election.isAble(leader) ? leader : null;
+    }
+
+    /** Whether it has a leader, and has heard enough clocks to give a batch its time. */
+    public boolean isReady() {
+        return leader() != null && clock.isKnown();
     }
 
     /** How it stands. */

@@ -173,7 +173,6 @@ public final class ReplicaHost {
         contact.disk = frame.disk();
         contact.boot = frame.boot();
         contact.wire = frame.wire();
-        clocks.heard(from, frame.millis());
         contact.heardAt = now;
         contact.transit.received(true, now);
         boolean reachable = frame.hears() && !guard.isHeld();
@@ -219,6 +218,7 @@ public final class ReplicaHost {
         }
         contact.reachable = reachable;
         contact.transit.reset(now);
+        contact.askedIn = PeerLink.NO_ROUND;
         contact.urgent |= reachable;
         replicas.values().forEach(replica -> replica.contactChanged(contact));
     }
@@ -235,6 +235,10 @@ public final class ReplicaHost {
         }
         if (now - nextTick >= 0) {
             tick();
+        }
+        if (clocks.isRoundOver()) {
+            replicas.values().forEach(replica -> replica.clock().update());
+            clocks.nextRound();
         }
         pacer.release(now, scheduler);
         // a replica that is scheduled again by its own step waits for the next, so that a step always ends
@@ -288,10 +292,7 @@ public final class ReplicaHost {
             contact.urgent |= !contact.sentSinceTick && (contact.seats > 0 || hears(contact));
             contact.sentSinceTick = false;
             contact.urgent |= contact.reachable && contact.transit.tick(now);
-            if (contact.reachable && contact.seats > 0 && clocks.wantsEcho(contact.name)) {
-                contact.refusals.add(new LogPacket(clocks.echo(), 0, -1, 0, 0, 0, List.of()));
-                contact.urgent = true;
-            }
+            contact.askedIn = PeerLink.NO_ROUND;
         }
         for (String log : store.overdue()) {
             Replica replica = replicas.get(log);
@@ -333,6 +334,7 @@ public final class ReplicaHost {
         boolean diskWorks = !guard.isHeld() && !syncs.isStalled(now);
         lingers = false;
         for (PeerLink contact : contacts) {
+            askForClock(contact);
             if (!contact.urgent && !(overdue && !contact.pending.isEmpty())) {
                 lingers |= !contact.pending.isEmpty();
                 continue;
@@ -360,6 +362,16 @@ public final class ReplicaHost {
                             LogFrame.WIRE,
                             ports.millis(),
                             guard.stamp(contact.name)));
+        }
+    }
+
+    private void askForClock(PeerLink contact) {
+        if (contact.askedIn != clocks.round() && contact.reachable && contact.boot != 0 && contact.seats > 0) {
+            contact.askedIn = clocks.round();
+            if (clocks.wantsEcho(contact.name)) {
+                contact.refusals.add(new LogPacket(clocks.echo(), 0, -1, 0, 0, 0, List.of()));
+                contact.urgent = true;
+            }
         }
     }
 

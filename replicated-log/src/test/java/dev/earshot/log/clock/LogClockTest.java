@@ -32,7 +32,7 @@ class LogClockTest {
                 .toList();
         clocks = new MemberClocks(
                 "p0", 1, () -> monotonic * 1_000_000, () -> date + errors.get("p0"), notices::add, 1_000_000_000);
-        clock = new LogClock(clocks, () -> voters, errors::containsKey);
+        clock = new LogClock(clocks, () -> voters);
         clock.restored(timeInLog);
     }
 
@@ -41,40 +41,95 @@ class LogClockTest {
             date += 100;
             monotonic += 100;
             clocks.readOwn();
-            Stream.of("p1", "p2").filter(errors::containsKey).forEach(name -> {
-                clocks.heard(name, date + errors.get(name));
-                if (clocks.wantsEcho(name)) {
-                    clocks.answered(name, clocks.echo(), date + errors.get(name));
-                }
-            });
+            do {
+                ask();
+            } while (clocks.isRoundOver());
         }
+    }
+
+    private void ask() {
+        if (clocks.isRoundOver()) {
+            clock.update();
+            clocks.nextRound();
+        }
+        Stream.of("p1", "p2")
+                .filter(name -> errors.containsKey(name) && clocks.wantsEcho(name))
+                .forEach(name -> clocks.answered(name, clocks.echo(), date + errors.get(name)));
     }
 
     /** How far the time of a batch after this while is ahead of the date. */
     private long errorAfter(long millis) {
         pass(millis);
-        long time = clock.propose();
+        long time = clock.isKnown() ? clock.propose() : clock.millis();
         clock.applied(new LogBatch(time, 0, "p0", List.of()), time);
         return time - date;
     }
 
     @Test
-    void after_a_restart_with_a_member_down_the_log_tells_which_of_two_clocks_is_wrong() {
+    void after_a_restart_with_a_member_down_a_clock_that_is_a_year_ahead_neither_counts_nor_prolongs_keys() {
         errors.remove("p2");
         for (String wrong : List.of("p0", "p1")) {
-            for (long error : new long[] {YEAR, -YEAR}) {
-                errors.replaceAll((name, old) -> name.equals(wrong) ? error : 0);
-                start(date - HOUR);
+            errors.replaceAll((name, old) -> name.equals(wrong) ? YEAR : 0);
+            start(date - HOUR);
 
-                assertThat(clock.isKnown()).isFalse();
-                assertThat(errorAfter(100)).isZero();
-                assertThat(errorAfter(10_000)).isCloseTo(0, within(10L));
-                assertThat(clock.skew()).isZero();
-            }
+            assertThat(clock.isKnown()).isFalse();
+            assertThat(errorAfter(2100)).isZero();
+            assertThat(clock.isKnown()).isTrue();
+            assertThat(errorAfter(10_000)).isZero();
+            assertThat(clock.doubt()).isZero();
+            assertThat(clock.skew()).isZero();
         }
         assertThat(notices)
-                .hasSize(4)
+                .hasSize(2)
                 .contains("the clock of p1 is 31536000 s ahead of that of p0; set the one that is wrong");
+    }
+
+    /** The same readings would come from a right clock, one that is ahead, and a log that was ahead before. */
+    @Test
+    void after_a_restart_with_a_member_down_a_slow_clock_leaves_the_downtime_in_doubt_until_the_third_is_heard() {
+        for (String wrong : List.of("p0", "p1")) {
+            errors.remove("p2");
+            errors.replaceAll((name, old) -> name.equals(wrong) ? -YEAR : 0);
+            start(date - 48 * HOUR);
+
+            assertThat(errorAfter(10_000)).isCloseTo(-48 * HOUR, within(10L));
+            assertThat(clock.doubt()).isCloseTo(48 * HOUR, within(10L));
+            assertThat(clock.skew()).isZero();
+            errors.put("p2", 0L);
+            assertThat(errorAfter(100)).isZero();
+            assertThat(clock.doubt()).isZero();
+        }
+    }
+
+    @Test
+    void the_date_that_three_clocks_have_shown_stays_known_when_one_member_stops_and_another_clock_goes_wrong() {
+        for (long error : new long[] {HOUR, -HOUR}) {
+            errors.putAll(Map.of("p1", 0L, "p2", error));
+            start(date);
+            pass(5000);
+            errors.remove("p2");
+            errors.put("p1", error);
+
+            assertThat(errorAfter(60_000)).isZero();
+            assertThat(clock.doubt()).isZero();
+        }
+    }
+
+    @Test
+    void a_leader_whose_clock_keeps_jumping_goes_on_with_a_member_down() {
+        errors.remove("p2");
+        start(date);
+        int known = 0;
+        for (int second = 0; second < 60; second++) {
+            errors.put("p0", second % 2 * HOUR);
+            pass(1000);
+            if (clock.isKnown()) {
+                known++;
+                assertThat(errorAfter(0)).isZero();
+            }
+        }
+
+        assertThat(known).isGreaterThanOrEqualTo(30);
     }
 
     @Test
@@ -105,7 +160,7 @@ class LogClockTest {
         for (int step = 0; step < 200; step++) {
             errors.merge("p0", 100L, Long::sum);
 
-            assertThat(errorAfter(100)).isBetween(0L, WallClockEstimate.TOLERANCE);
+            assertThat(errorAfter(100)).isBetween(0L, 250L);
         }
     }
 
@@ -138,35 +193,57 @@ class LogClockTest {
 
     @Test
     void an_echo_that_has_waited_at_a_paused_member_prolongs_no_key() {
-        assertThat(doubtAfterLateAnswer(0)).isZero();
+        errors.remove("p2");
+        for (long waited : new long[] {1500, 3500}) {
+            start(date);
+            assertThat(errorAfter(5000)).isZero();
+            clocks.nextRound();
+            String echo = clocks.echo();
+            date += waited + 400;
+            monotonic += waited + 400;
+
+            clocks.answered("p1", echo, date - 400);
+
+            assertThat(errorAfter(0)).isZero();
+            assertThat(clock.doubt()).isZero();
+        }
     }
 
     @Test
-    void a_late_answer_counts_in_full_if_the_clock_has_moved() {
-        assertThat(doubtAfterLateAnswer(1000)).isEqualTo(4500);
+    void an_answer_may_have_been_read_at_any_time_since_its_echo_left() {
+        errors.remove("p2");
+        errors.put("p0", -HOUR);
+        start(date - 60_000);
+        for (int round = 0; round < 2; round++) {
+            clocks.nextRound();
+            String echo = clocks.echo();
+            long reading = date;
+            date += 1500;
+            monotonic += 1500;
+            clocks.answered("p1", echo, reading);
+        }
+
+        assertThat(errorAfter(0) + clock.doubt()).isZero();
     }
 
-    /** The echo waits for 3.5 s at p1, whose clock takes this step meanwhile. The answer travels for 0.5 s. */
-    private long doubtAfterLateAnswer(long step) {
-        errors.remove("p2");
+    @Test
+    void an_answer_to_an_echo_from_before_a_suspend_is_no_reading() {
         start(date);
-        assertThat(errorAfter(5000)).isZero();
         String echo = clocks.echo();
-        date += 4000;
-        monotonic += 4000;
+        date += HOUR;
 
-        clocks.heard("p1", date + step - 500);
-        clocks.answered("p1", echo, date + step - 500);
-
-        assertThat(errorAfter(0)).isZero();
-        return clock.doubt();
+        assertThat(clocks.answered("p1", echo, date - HOUR)).isFalse();
+        assertThat(clocks.answered("p1", clocks.echo(), date)).isTrue();
     }
 
     @Test
     void among_members_that_tell_no_time_the_own_clock_counts() {
         start(date - HOUR);
 
-        clocks.heard("p1", MemberClocks.UNTOLD);
+        for (int round = 0; round < 2; round++) {
+            clocks.nextRound();
+            clocks.answered("p1", clocks.echo(), MemberClocks.UNTOLD);
+        }
 
         assertThat(errorAfter(0)).isZero();
     }

@@ -55,7 +55,7 @@ class SuspendsTest {
                 }
             }
             clocks = new MemberClocks("p0", 1, () -> monotonic * 1_000_000, () -> date, notice -> {}, 1_000_000_000);
-            clock = new LogClock(clocks, () -> voters, name -> name.charAt(1) - '0' < up);
+            clock = new LogClock(clocks, () -> voters);
             clock.restored(time);
         }
 
@@ -91,11 +91,14 @@ class SuspendsTest {
             echoes.get(p).add(clocks.wantsEcho(name) ? clocks.echo() : "");
             frames.get(p).add(new Frame(date, echoes.get(p).remove()));
             Frame frame = frames.get(p).remove();
-            clocks.heard(name, frame.reading());
             clocks.answered(name, frame.echo(), frame.reading());
         }
 
         private void propose() {
+            if (clocks.isRoundOver()) {
+                clock.update();
+                clocks.nextRound();
+            }
             if (clock.isKnown()) {
                 long proposed = clock.propose();
                 time = Math.max(time, proposed);

@@ -23,6 +23,7 @@ import dev.earshot.log.store.LogStore;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
 import dev.earshot.log.store.WalEntry;
+import dev.earshot.log.transit.InFlightMessages;
 import dev.earshot.runtime.identity.Identity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -54,7 +55,10 @@ class ReplicaHostTest {
 
     private record Sent(String to, LogMessage message) {}
 
+    private record Echo(String to, String log) {}
+
     private final List<Sent> sent = new ArrayList<>();
+    private final ArrayDeque<Echo> echoes = new ArrayDeque<>();
     private final List<String> lines = new ArrayList<>();
     private final ArrayDeque<Runnable> syncs = new ArrayDeque<>();
     private final ReplicaHost host =
@@ -208,6 +212,8 @@ class ReplicaHostTest {
             geneses.add(new LogPacket("log" + log, 1, 0, 0, 0, 0, List.of(genesis)));
         }
         leader.receive("p0", new LogFrame(DISK, 1, true, geneses));
+        leader.step();
+        answerEchoes(leader);
         leader.replicas()
                 .forEach(log ->
                         log.relay(RequestChunk.of(1, 0, 1, 0, RequestChunk.Kind.COMMAND, commands), answers -> {}));
@@ -398,6 +404,17 @@ class ReplicaHostTest {
         LogPacket packet = new LogPacket("a", 1, commit, commit, commit, 0, List.of(message));
         host.receive(from, new LogFrame(DISK, 1, true, List.of(packet)));
         host.step();
+        answerEchoes(host);
+    }
+
+    private void answerEchoes(ReplicaHost of) {
+        while (!echoes.isEmpty()) {
+            Echo echo = echoes.removeFirst();
+            PeerLink contact = of.contact(echo.to());
+            LogPacket absent = new LogPacket(echo.log(), 0, -1, 0, 0, 0, List.of(new LogMessage.Absent()));
+            of.receive(echo.to(), new LogFrame(contact.disk, contact.boot, true, List.of(absent)));
+            of.step();
+        }
     }
 
     private final class Script implements HostPorts {
@@ -420,6 +437,9 @@ class ReplicaHostTest {
 
         @Override
         public void send(String to, LogFrame frame) {
+            frame.packets().stream()
+                    .filter(InFlightMessages::isEcho)
+                    .forEach(packet -> echoes.add(new Echo(to, packet.log())));
             frame.packets().forEach(packet -> packet.messages().forEach(it -> sent.add(new Sent(to, it))));
         }
 

@@ -89,8 +89,12 @@ public final class Mutant extends URLClassLoader {
 
     @SuppressWarnings("unchecked")
     LongFunction<String> trial() throws ReflectiveOperationException {
-        return (LongFunction<String>)
-                loadClass(Trial.class.getName()).getConstructor().newInstance();
+        return (LongFunction<String>) copyOf(Trial.class);
+    }
+
+    /** A new object of this class as the changed copy has it. */
+    public Object copyOf(Class<?> type) throws ReflectiveOperationException {
+        return loadClass(type.getName()).getConstructor().newInstance();
     }
 
     @Override

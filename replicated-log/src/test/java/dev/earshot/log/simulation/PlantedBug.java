@@ -27,10 +27,10 @@ enum PlantedBug {
     PROMISE_NOT_KEPT(Check.LINEARIZABILITY, "replica/LeaseGrant", "return !isGiven ||", "return true ||"),
     TIME_MISSING_FROM_SNAPSHOTS(
             Check.EQUAL_STATES, "replica/ReplicatedState", "time = in.readLong();", "time = in.readLong() + 1000;"),
-    TIME_OF_ONE_CLOCK(Check.TIME, "clock/LogClock", "readings[count - majority]", "readings[count - 1]"),
+    TIME_OF_ONE_CLOCK(Check.TIME, "clock/DateBounds", "lows[count - majority]", "lows[count - 1]"),
     TIME_WAITS_FOR_THE_CLOCKS(Check.TIME, "clock/LogClock", "anchor + elapsed - elapsed / SLEW", "anchor"),
     LOCK_NOT_PROLONGED(Check.EXPIRY, "clock/LogClock", "return doubt;", "return 0;"),
-    SUSPEND_IGNORED(Check.EXPIRY, "clock/MemberClocks", "getAsLong(), now))", "getAsLong(), now) && now < 0)"),
+    SUSPEND_IGNORED(Check.EXPIRY, "clock/OwnClock", "departed += Math.abs(step);", ""),
     READ_CHASES_WRITES(Check.LATENCY, "replica/LinearizableReads", "reply.touched() < old.touched()", "true"),
     PHASE_LEFT_AT_A_FIXED_TIME(Check.LATENCY, "replica/SlotWindow", "&& waited > Math.max(", "|| waited > Math.max("),
     EARLY_CHUNK_APPLIED(

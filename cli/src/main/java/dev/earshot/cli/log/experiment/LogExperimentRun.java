@@ -61,7 +61,7 @@ final class LogExperimentRun {
     /** Runs it, once. It ends early if {@link #agreement} is broken. */
     Map<LogExperimentMetric, Double> measure() {
         long patience = TIMEOUTS_TO_WAIT * conditions.timeout();
-        if (!time.run(patience, () -> members.stream().allMatch(member -> member.replica.leader() != null))) {
+        if (!time.run(patience, () -> members.stream().allMatch(member -> member.replica.isReady()))) {
             throw new InputException("the members do not found the log within " + TIMEOUTS_TO_WAIT
                     + " timeouts; lower --loss or --delay, or raise --timeout");
         }

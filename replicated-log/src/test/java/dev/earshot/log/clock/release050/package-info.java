@@ -1,0 +1,2 @@
+/** The rule for the log's time as 0.5.0 shipped it, with its faults, which the search has to find. */
+package dev.earshot.log.clock.release050;
