@@ -179,7 +179,7 @@ final class InstanceSolver {
             if (term.sort() == Sort.BOOL) {
                 return Native.getBoolValue(handle, value.value) > 0 ? 1 : 0;
             }
-            if (term.sort() == Sort.PID) {
+            if (!Sort.isOrdered(term.sort())) {
                 return Native.getAstId(handle, value.value);
             }
             Native.LongPtr number = new Native.LongPtr();

@@ -143,7 +143,7 @@ class PlantedAxiomsTest {
     }
 
     /** The formula with a bound that is off by one, a negated literal, or a disjunct less. */
-    private static List<Term> faults(Term formula) {
+    static List<Term> faults(Term formula) {
         Apply apply = (Apply) formula;
         if (apply.is(Operator.LE)) {
             return List.of(lt(apply.argument(0), apply.argument(1)));

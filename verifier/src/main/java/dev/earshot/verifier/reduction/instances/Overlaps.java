@@ -122,8 +122,7 @@ final class Overlaps {
     private void withPoints(List<LargeSet> chosen, int points) {
         List<Term> outside = new ArrayList<>();
         for (Term process : justification.processes()) {
-            if (chosen.stream().noneMatch(set -> membership(set, process) == 1)
-                    && chosen.stream().anyMatch(set -> membership(set, process) == 0)) {
+            if (!isIn(chosen, 1, process) && chosen.stream().anyMatch(set -> membership(set, process) == 0)) {
                 List<List<Term>> tuples = points == 1
                         ? List.of(List.of(process))
                         : outside.stream().map(it -> List.of(it, process)).toList();
@@ -173,7 +172,7 @@ final class Overlaps {
         List<Schemes.Side> sides = ordered.stream().map(LargeSet::side).toList();
         Scheme known = problem.schemes.overlapIfMade(sides, points.size(), depth);
         if ((known != null && justification.followIfKnown(new Instance(known, values)))
-                || (points.isEmpty() && hasExample(chosen, depth))) {
+                || (points.isEmpty() && justification.processes().stream().anyMatch(it -> isIn(chosen, depth, it)))) {
             return;
         }
         long rounds = chosen.stream()
@@ -201,17 +200,18 @@ final class Overlaps {
         return keys.size();
     }
 
-    /** Whether an individual is in so many of the sets already. That is then justified. */
-    private boolean hasExample(List<LargeSet> chosen, int depth) {
-        for (Term process : justification.processes()) {
-            List<LargeSet> own =
-                    chosen.stream().filter(set -> membership(set, process) == 1).toList();
-            if (own.size() >= depth) {
-                own.forEach(set -> justification.follow(set.side().count().body(), at(set, process)));
-                return true;
+    /** Whether the process is in so many of the sets already. That is then justified. */
+    private boolean isIn(List<LargeSet> chosen, int depth, Term process) {
+        int missed = 0;
+        for (LargeSet set : chosen) {
+            if (membership(set, process) != 1 && ++missed > chosen.size() - depth) {
+                return false;
             }
         }
-        return false;
+        chosen.stream()
+                .filter(set -> membership(set, process) == 1)
+                .forEach(set -> justification.follow(set.side().count().body(), at(set, process)));
+        return true;
     }
 
     private long membership(LargeSet set, Term process) {

@@ -1,8 +1,6 @@
 package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,28 +76,29 @@ final class Problem {
         premises.forEach(premise -> given.add(new Instance(schemes.premise(premise), List.of())));
         List<Term> formulas = premises.stream().map(Labelled::formula).toList();
         definitions = new Definitions(formulas.subList(0, formulas.size() - 1), names);
+        plain.functions().stream().filter(it -> it.role() == Role.HEARD).forEach(this::noteHeard);
+        names.all().forEach(this::noteReception);
+        names.all().forEach(this::noteKinds);
         for (int i = 0; i < formulas.size(); i++) {
             Term named = given.get(i).formula();
             if (i == formulas.size() - 1) {
                 roots.add(0, named);
-                collect(named, ofGoal, false);
+                collect(named, ofGoal, any -> false);
 
-                collect(named, central, true);
+                collect(named, central, any -> true);
             } else if (definitions.isDefining(formulas.get(i))) {
-                collect(named, central, true);
+                collect(named, central, any -> true);
             } else {
                 roots.add(named);
-                collect(named, constrained, false);
+                collect(named, constrained, it -> reception(it.name()) == null);
             }
         }
         for (Function function : List.copyOf(constrained)) {
             if (function.role() == Role.HEARD) {
-                definitions.of(function).forEach(it -> collect(it.denied(), constrained, false));
+                definitions.of(function).forEach(it -> collect(it.denied(), constrained, any -> false));
             }
         }
-        plain.functions().stream().filter(it -> it.role() == Role.HEARD).forEach(this::noteHeard);
-        names.all().forEach(this::noteReception);
-        names.all().forEach(this::noteKinds);
+
         given.add(new Instance(schemes.somebody(), List.of()));
         for (Term end : prefixes(formulas)) {
             Instance size = new Instance(schemes.prefix(end), List.of());
@@ -196,7 +196,7 @@ final class Problem {
 
     private boolean isFixed(NamedBinder count) {
         Set<Function> functions = new HashSet<>();
-        collect(count.body(), functions, true);
+        collect(count.body(), functions, any -> true);
         return reception(count.name()) == null
                 && functions.stream().noneMatch(it -> it.role() == Role.STATE || it.role() == Role.STATE_PRIMED);
     }
@@ -254,7 +254,7 @@ final class Problem {
                         .anyMatch(it -> it != null && it.isCount()));
     }
 
-    /** Whether a hypothesis that is no definition speaks of the function outside counts. */
+    /** Whether a hypothesis that is no definition speaks of the function outside the counts of mailboxes. */
     boolean isConstrained(Object function) {
         return constrained.contains(function);
     }
@@ -311,22 +311,24 @@ final class Problem {
         }
     }
 
-    private void collect(Term term, Set<Function> into, boolean entersCounts) {
+    private void collect(Term term, Set<Function> into, Predicate<NamedBinder> entersCount) {
         for (Function function : Rewriting.functions(term)) {
             NamedBinder named = names.of(function);
-            if (into.add(function) && named != null && (entersCounts || !named.isCount())) {
-                collect(named.body(), into, entersCounts);
+            if (into.add(function) && named != null && (!named.isCount() || entersCount.test(named))) {
+                collect(named.body(), into, entersCount);
             }
         }
     }
 
-    /** Each k for which a count tests whether a position is below k, as for the liars or for a subgroup. */
+    /** Each k for which a formula tests whether a position is below k, as for the liars or for a subgroup. */
     private static Set<Term> prefixes(List<Term> formulas) {
         Set<Term> ends = new LinkedHashSet<>();
         Rewriting.visit(Terms.and(formulas), part -> {
-            if (part instanceof Bind count && count.is(Binder.COUNT)) {
-                Term position = Terms.apply(Function.POSITION, count.variable());
-                Rewriting.visit(count.body(), test -> end(test, position).ifPresent(ends::add));
+            if (part instanceof Apply test && test.free().size() == 1) {
+                Var process = test.free().iterator().next();
+                if (process.sort() == Sort.PID) {
+                    end(test, Terms.apply(Function.POSITION, process)).ifPresent(ends::add);
+                }
             }
         });
         return ends;

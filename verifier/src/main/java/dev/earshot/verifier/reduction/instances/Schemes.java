@@ -134,8 +134,9 @@ final class Schemes {
             return new Scheme("a full set", count.scope(), matrix, count.head(), it -> {
                 List<DerivedFact> facts = new ArrayList<>(it.meaning(count, count.scope()));
                 Term others = sub(n(), size(side, count.binder()));
-                facts.add(it.kernel()
-                        .count(it.exception(count.scope()), others, -1, List.<Term>copyOf(count.variables())));
+                Term exception = it.exception(count.scope());
+                facts.add(it.kernel().count(exception, others, -1, List.<Term>copyOf(count.variables())));
+                facts.addAll(it.meaning(count, joined(count.parameters(), List.of(exception))));
                 return facts;
             });
         });

@@ -1,0 +1,189 @@
+package dev.earshot.verifier.smt;
+
+import static dev.earshot.verifier.formula.Terms.add;
+import static dev.earshot.verifier.formula.Terms.and;
+import static dev.earshot.verifier.formula.Terms.apply;
+import static dev.earshot.verifier.formula.Terms.count;
+import static dev.earshot.verifier.formula.Terms.eq;
+import static dev.earshot.verifier.formula.Terms.exists;
+import static dev.earshot.verifier.formula.Terms.forAll;
+import static dev.earshot.verifier.formula.Terms.implies;
+import static dev.earshot.verifier.formula.Terms.integer;
+import static dev.earshot.verifier.formula.Terms.ite;
+import static dev.earshot.verifier.formula.Terms.le;
+import static dev.earshot.verifier.formula.Terms.lt;
+import static dev.earshot.verifier.formula.Terms.mul;
+import static dev.earshot.verifier.formula.Terms.n;
+import static dev.earshot.verifier.formula.Terms.not;
+import static dev.earshot.verifier.formula.Terms.or;
+import static dev.earshot.verifier.formula.Terms.sub;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The usual arguments about quorums. Each is valid as it stands, and false once its threshold is lower by one. */
+enum QuorumArguments {
+    TWO_MAJORITIES_MEET {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(exists(Q, and(a(Q), b(Q))), isMajority(a(Q), k), isMajority(b(Q), k));
+        }
+    },
+    THREE_SETS_MEET {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term total = add(count(Q, a(Q)), count(Q, b(Q)), count(Q, heard(LEADER, Q)), k);
+            return of(exists(Q, and(a(Q), b(Q), heard(LEADER, Q))), lt(mul(2, n()), total));
+        }
+    },
+    QUORUMS_MEET_IN_AN_HONEST_PROCESS {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    exists(Q, and(a(Q), b(Q), not(isFirst(Q)))),
+                    le(integer(0), F),
+                    lt(mul(3, F), add(n(), k)),
+                    le(sub(n(), F), count(Q, a(Q))),
+                    le(sub(n(), F), count(Q, b(Q))));
+        }
+    },
+    MAJORITIES_OF_A_SUBGROUP_MEET {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    exists(Q, and(a(Q), b(Q))),
+                    lt(F, add(mul(2, count(Q, and(isFirst(Q), a(Q)))), k)),
+                    lt(F, add(mul(2, count(Q, and(isFirst(Q), b(Q)))), k)),
+                    lt(integer(0), F));
+        }
+    },
+    THE_LEADER_COUNTS_ITSELF {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    exists(Q, and(b(Q), or(a(Q), eq(Q, LEADER)))),
+                    le(n(), add(count(Q, and(a(Q), not(eq(Q, LEADER)))), count(Q, b(Q)), k)));
+        }
+    },
+    A_FULL_SET_HAS_THE_FIRST_PROCESS {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term first = apply(Function.IN_TURN, integer(0));
+            return of(and(a(first), lt(apply(Function.POSITION, first), n())), le(n(), add(count(Q, a(Q)), k)));
+        }
+    },
+    A_COUNT_IS_AT_MOST_N {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(le(add(count(Q, a(Q)), k), n()));
+        }
+    },
+    THE_LATEST_VOTE_OF_A_QUORUM_IS_LOCKED {
+        @Override
+        Sequent weakerBy(Term k) {
+            return paxos(k, forAll(P, or(eq(x(P), DECIDED), le(F, count(Q, lt(ts(P), ts(Q)))))));
+        }
+    },
+    SO_IT_IS_IF_THE_LOCK_COUNTS_WHO_KNOWS {
+        @Override
+        Sequent weakerBy(Term k) {
+            return paxos(k, le(F, count(Q, forAll(P, or(lt(ts(P), ts(Q)), eq(DECIDED, x(P)))))));
+        }
+    },
+    ALL_WHO_HEAR_THE_SAME_COUNT_THE_SAME {
+        @Override
+        Sequent weakerBy(Term k) {
+            Var r = Var.fresh("r", Sort.PID);
+            return of(
+                    forAll(P, lt(F, count(Q, and(heard(P, Q), a(Q))))),
+                    forAll(List.of(P, r, Q), eq(heard(P, Q), heard(r, Q))),
+                    lt(F, add(count(Q, and(heard(LEADER, Q), a(Q))), k)));
+        }
+    },
+    WHO_HEARS_ALL_COUNTS_ALL {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    forAll(P, lt(F, count(Q, and(heard(P, Q), a(Q))))),
+                    forAll(P, eq(count(Q, heard(P, Q)), n())),
+                    lt(F, add(count(Q, a(Q)), k)));
+        }
+    };
+
+    private static final Var P = Var.fresh("p", Sort.PID);
+    private static final Var Q = Var.fresh("q", Sort.PID);
+    private static final Sort V = new Sort.Values("V");
+    private static final Term F = apply(Function.of("f", List.of(), Sort.INT, Role.PARAMETER));
+    private static final Term LEADER = apply(Function.of("leader", List.of(), Sort.PID, Role.ENVIRONMENT));
+    private static final Term DECIDED = apply(Function.of("decided", List.of(), V, Role.STATE));
+
+    abstract Sequent weakerBy(Term k);
+
+    Sequent valid() {
+        return weakerBy(integer(0));
+    }
+
+    Sequent oneTooWeak() {
+        return weakerBy(integer(1));
+    }
+
+    /** Hypotheses are labelled with their numbers. */
+    static Sequent of(Term goal, Term... hypotheses) {
+        List<Labelled> given = IntStream.range(0, hypotheses.length)
+                .mapToObj(i -> new Labelled("given " + i, hypotheses[i]))
+                .toList();
+        return new Sequent("quorums", given, new Labelled("goal", goal));
+    }
+
+    /** A round in which whoever hears more than n - f picks the latest vote. Its last hypothesis is needless. */
+    private static Sequent paxos(Term k, Term lock) {
+        Term best = apply(Function.of("best", List.of(Sort.PID), Sort.PID, Role.OPERATOR), P);
+        Term pick = apply(Function.of("pick'", List.of(Sort.PID), V, Role.STATE_PRIMED), P);
+        Term isQuorum = lt(n(), add(count(Q, heard(P, Q)), F, k));
+        return of(
+                forAll(P, eq(pick, DECIDED)),
+                lock,
+                forAll(List.of(P, Q), implies(heard(P, Q), le(ts(Q), ts(best)))),
+                forAll(P, eq(pick, ite(isQuorum, x(best), DECIDED))),
+                forAll(P, exists(Q, and(a(Q), eq(x(Q), x(P))))));
+    }
+
+    private static Term isMajority(Term member, Term k) {
+        return lt(n(), add(mul(2, count(Q, member)), k));
+    }
+
+    private static Term isFirst(Term p) {
+        return lt(apply(Function.POSITION, p), F);
+    }
+
+    private static Term heard(Term p, Term q) {
+        return apply(Function.of("ho", List.of(Sort.PID, Sort.PID), Sort.BOOL, Role.HEARD), p, q);
+    }
+
+    private static Term a(Term p) {
+        return field("a", Sort.BOOL, p);
+    }
+
+    private static Term b(Term p) {
+        return field("b", Sort.BOOL, p);
+    }
+
+    private static Term x(Term p) {
+        return field("x", V, p);
+    }
+
+    private static Term ts(Term p) {
+        return field("ts", Sort.INT, p);
+    }
+
+    private static Term field(String name, Sort sort, Term p) {
+        return apply(Function.of(name, List.of(Sort.PID), sort, Role.STATE), p);
+    }
+}
