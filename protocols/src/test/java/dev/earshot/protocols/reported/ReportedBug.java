@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The twelve bugs, each with a run that shows it. The last four were kept out of the tuning of the searches.
+ * The bugs, each with a run that shows it. The last three were kept out of the tuning of the searches.
  *
  * <p>A phase of a script is its coordinator, a colon, and a word for each round. In {@code 01}, p0 and p1 hear each
  * other and the others hear nobody; in {@code 01>2}, p2 hears p0 and p1; {@code -} is silence. A leading {@code +} lets
@@ -59,7 +59,19 @@ enum ReportedBug {
     LAST_BETTER_LOG(LastBetterLog::new, List.of(0, 0, 0, 0, 0), "4: 234 - -", "0: 012 012 012", "3: 034 034 034"),
     UNRAISED_PROMISE(
             UnraisedPromise::new, List.of(0, 1, 1), "0: 01 01 - -", "1: 12 12 01 01", "0: - - 0 -", "2: 02 02 02 02"),
-    DROPPED_LOCK(DroppedLock::new, List.of(0, 1, 1, 1), "0: 012 012 012 012>0", "1: - - - -", "2: 123 123 123 123");
+    DROPPED_LOCK(DroppedLock::new, List.of(0, 1, 1, 1), "0: 012 012 012 012>0", "1: - - - -", "2: 123 123 123 123"),
+    REJECTION_AS_MATCH(
+            RejectionAsMatch::new,
+            List.of(0, 0, 0),
+            "1: 12 - -",
+            "1: 12 - -",
+            "0: 02 - -",
+            "0: 02 01 01",
+            "0: 02 - -",
+            "1: 12 01 01"),
+    REUSED_BALLOT(
+            ReusedBallot::new, List.of(0, 1, 1), "0: 01 01 0 -", "2: 02 02 2>0 +-", "2: 12 12 12 12", "0: 01 01 01 01"),
+    QUEUED_VOTE(QueuedVote::new, List.of(0, 1, 1), "0: 01 01 - -", "1: 12 1>2 012 01", "2: 12 12 12 12");
 
     private final Function<Boolean, RoundProcess<?, ?>> maker;
     private final List<?> inputs;
