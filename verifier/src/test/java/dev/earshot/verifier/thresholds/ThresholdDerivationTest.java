@@ -9,7 +9,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.blocks.OneStepWithLiars;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.family.CompiledFamily;
-import dev.earshot.verifier.family.Quorums;
+import dev.earshot.verifier.family.FlexibleVariants;
 import dev.earshot.verifier.family.Variant;
 import dev.earshot.verifier.family.VariantShape;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class ThresholdDerivationTest {
     }
 
     private void assertDerived(VariantShape shape, String inequality) throws Exception {
-        Variant variant = new Variant("Flexible", shape, new Quorums.Parameters(2));
+        Variant variant = FlexibleVariants.of(shape);
         try (CompiledFamily family = new CompiledFamily(folder, List.of(variant))) {
             assertDerived(family.protocol(variant), inequality);
         }
