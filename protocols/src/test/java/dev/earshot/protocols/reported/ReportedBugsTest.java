@@ -73,31 +73,20 @@ class ReportedBugsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource(names = {"LAST_BETTER_LOG", "DROPPED_LOCK"})
-    void verify_refutes_two_bugs_that_were_kept_out_of_tuning(ReportedBug bug) {
+    @EnumSource(names = {"LAST_BETTER_LOG", "DROPPED_LOCK", "STALE_TAIL", "UNRAISED_PROMISE"})
+    void verify_refutes_the_bugs_that_need_several_leaders(ReportedBug bug) {
         assertRefuted(bug);
     }
 
-    /** The searches miss these two, so the costly ones are left out. */
-    @Tag("heavy")
-    @ParameterizedTest
-    @EnumSource(names = {"STALE_TAIL", "UNRAISED_PROMISE"})
-    void verify_does_not_prove_the_other_two(ReportedBug bug) {
-        String property = bug.wrong().spec().claims().get(0).name();
-        Verifier verifier = new Verifier(Options.usual().quickly(), Progress.none(), Reader.create());
-
-        assertThat(Refutations.verdict(verifier.verify(bug.wrong()), property).isGood())
-                .isFalse();
-    }
-
+    /** As the command does it, with inference. */
     private static void assertRefuted(ReportedBug bug) {
         String property = bug.wrong().spec().claims().get(0).name();
+        Verifier verifier = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create()).inferring(true);
 
-        assertThat(Refutations.verdict(Refutations.verified(bug.wrong()), property))
+        assertThat(Refutations.verdict(verifier.verify(bug.wrong()), property))
                 .isInstanceOfSatisfying(
                         Verdict.Refuted.class,
-                        refuted -> assertThat(
-                                        broken(bug.wrong(), refuted.trace().schedule()))
+                        refuted -> assertThat(broken(bug.wrong(), refuted.trace().schedule()))
                                 .contains(property));
     }
 

@@ -53,7 +53,8 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
     /** For each claim that is searched, and each number of rounds, the condition that it is broken after them. */
     private final Map<String, List<Proposition>> violations = new LinkedHashMap<>();
 
-    private boolean isExhaustive;
+    private boolean hasLeftOut;
+    private boolean isExhaustive = true;
 
     /**
      * Encodes the runs. A claim that cannot be encoded is left out.
@@ -75,7 +76,7 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
             }
         });
         runs.universe.breakSymmetry();
-        this.isExhaustive = violations.size() == claims.size();
+        this.hasLeftOut = violations.size() < claims.size();
         this.solver = new CircuitSolver(prover, circuit, bounds.units());
     }
 
@@ -86,7 +87,12 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
 
     /** Whether every question that found no run was answered in full, for all claims. */
     public boolean isExhaustive() {
-        return isExhaustive;
+        return isExhaustive && !hasLeftOut;
+    }
+
+    /** Whether a claim could not be encoded, or the code did not reproduce a run against it. */
+    public boolean hasLeftOut() {
+        return hasLeftOut;
     }
 
     /** Searches no further runs against the claim. */
@@ -136,7 +142,7 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
                 return executed(smaller, firstBroken(smaller)).or(() -> any);
             }
             // the claim or the code tells the members of a block apart
-            isExhaustive = false;
+            hasLeftOut = true;
             drop(claim);
         }
         return Optional.empty();
@@ -222,7 +228,7 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
     /** The run as the real code does it; empty if it breaks a premise, or does not break the claim. */
     private Optional<Trace> executed(Schedule found, String claim) {
         try {
-            Protocol<P> instance = protocol.withParameters(found.parameters());
+            Protocol<P> instance = instanceFor(found);
             if (instance.brokenConstraint(found.n(), found.coordination()).isPresent()) {
                 return Optional.empty();
             }
@@ -241,6 +247,11 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
             // a constructor refuses the parameters, or the code of a claim throws
             return Optional.empty();
         }
+    }
+
+    /** The algorithm with the parameters of the run. One that a supplier makes may have no constructor for them. */
+    public Protocol<P> instanceFor(Schedule run) {
+        return run.parameters().equals(protocol.parameters()) ? protocol : protocol.withParameters(run.parameters());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.blocks;
 
+import dev.earshot.verifier.blocks.BlockBounds.Restriction;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.smt.circuit.Circuit;
@@ -37,7 +38,7 @@ final class BlockUniverse {
 
     BlockUniverse(BlockBounds bounds) {
         this.bounds = bounds;
-        this.partition = new Partition(circuit, bounds.blocks(), bounds.largest());
+        this.partition = new Partition(circuit, bounds);
         this.numbers = new CaseArithmetic(circuit, partition);
     }
 
@@ -56,11 +57,20 @@ final class BlockUniverse {
 
     /**
      * Sorts the blocks by size, which halves the solver's work, unless a formula so far speaks of positions. That may lose a
-     * run in which a large block must win a tie against a small one.
+     * run in which a large block must win a tie against a small one. Single processes are sorted by when they first coordinate.
      */
     void breakSymmetry() {
-        if (!usesPositions) {
+        if (usesPositions) {
+            return;
+        }
+        if (bounds.restriction() != Restriction.SINGLE_PROCESSES) {
             partition.sortBySize();
+            return;
+        }
+        int earlier = 0;
+        for (Cases coordinator : coordinators.values()) {
+
+            circuit.require(numbers.less(Cases.of(earlier++), coordinator).not());
         }
     }
 
@@ -127,7 +137,8 @@ final class BlockUniverse {
             throw new Unencodable("a coordinator with a negative number");
         }
         return coordinators.computeIfAbsent(
-                number, any -> bounds.hasOneCoordinator() ? firstAlone() : unknown(Sort.PID, 0));
+                number,
+                any -> bounds.restriction() == Restriction.ONE_COORDINATOR ? firstAlone() : unknown(Sort.PID, 0));
     }
 
     private Cases firstAlone() {

@@ -19,18 +19,19 @@ final class Partition {
 
     private final Map<LinearForm, Proposition> signs = new HashMap<>();
 
-    /** @param largest the most processes in all */
-    Partition(Circuit circuit, int blocks, int largest) {
+    Partition(Circuit circuit, BlockBounds bounds) {
+        int blocks = bounds.blocks();
+        boolean areSingle = bounds.restriction() == BlockBounds.Restriction.SINGLE_PROCESSES;
         this.circuit = circuit;
         this.sizes = IntStream.range(0, blocks)
-                .mapToObj(block -> LinearForm.unknown("size " + block))
+                .mapToObj(block -> areSingle ? LinearForm.ONE : LinearForm.unknown("size " + block))
                 .toList();
         this.offsets =
                 IntStream.range(0, blocks).mapToObj(block -> "offset " + block).toList();
         this.n = start(blocks);
         sizes.forEach(size -> circuit.require(circuit.atMost(LinearForm.ZERO, size)));
         circuit.require(circuit.atMost(LinearForm.ONE, n));
-        circuit.require(circuit.atMost(n, LinearForm.of(largest)));
+        circuit.require(circuit.atMost(n, LinearForm.of(bounds.largest())));
     }
 
     int blocks() {
@@ -52,7 +53,7 @@ final class Partition {
 
     /** The position of any member. Only {@link #isNegative} can compare it. */
     LinearForm position(int block) {
-        return start(block).plus(1, LinearForm.unknown(offsets.get(block)));
+        return size(block).isConstant() ? start(block) : start(block).plus(1, LinearForm.unknown(offsets.get(block)));
     }
 
     boolean hasPosition(LinearForm form) {

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -77,8 +78,6 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private static final List<Integer> PHASE_SHARES = List.of(5, 1, 2);
     /** The usual effort is doubled if its second half has multiplied the features of states by this. */
     private static final double GROWTH = 1.6;
-    /** It is doubled up to this. */
-    private static final long MOST_FOR_PHASES = 32_000_000;
 
     private static final int VALUES = 2;
     private static final long SHRINKING = 60_000;
@@ -89,10 +88,12 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      * @hidden
      */
     public enum Stage {
-        BRIEF(12_000_000, 500_000, 4_000_000, 0),
-        THOROUGH(100_000_000, 8_000_000, 16_000_000, 1),
+        BRIEF(12_000_000, 500_000, 2_000_000, 2_000_000, 0),
+        /** Another seed, and all groups of the thorough stage. */
+        MODERATE(20_000_000, 4_000_000, 1_000_000, 1_000_000, 1),
+        THOROUGH(100_000_000, 8_000_000, 4_000_000, 4_000_000, 1),
         /** For code that nothing else searches. */
-        ONLY(12_000_000, 8_000_000, 8_000_000, 0);
+        ONLY(12_000_000, 8_000_000, 8_000_000, 32_000_000, 0);
 
         private final long effort;
         /** The further effort for partitions. */
@@ -101,10 +102,14 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         /** The usual further effort for whole phases. */
         private final long phases;
 
+        /** It is doubled up to this. Where the code can be read, the solver finds long runs sooner. */
+        private final long mostPhases;
+
         private final long seed;
 
-        Stage(long effort, long partitions, long phases, long seed) {
+        Stage(long effort, long partitions, long phases, long mostPhases, long seed) {
             this.phases = phases;
+            this.mostPhases = mostPhases;
             this.effort = effort;
             this.partitions = partitions;
             this.seed = seed;
@@ -115,9 +120,12 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
             return effort;
         }
 
-        /** The thorough stage if the budget affords it. */
+        /** The most thorough stage that the budget affords, and at least the brief one. */
         public static Stage within(long effort) {
-            return effort >= THOROUGH.effort ? THOROUGH : BRIEF;
+            return Stream.of(THOROUGH, MODERATE)
+                    .filter(stage -> effort >= stage.effort)
+                    .findFirst()
+                    .orElse(BRIEF);
         }
     }
 
@@ -234,7 +242,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         for (int n = aim.fewest();
                 n <= Math.min(aim.most(), sizes.isEmpty() && !altered ? LARGEST_LEAST : LARGEST);
                 n++) {
-            boolean further = stage == Stage.THOROUGH && !altered;
+            boolean further = (stage == Stage.THOROUGH || stage == Stage.MODERATE) && !altered;
             if ((n <= LARGEST_USUAL || sizes.size() < LEAST_GROUPS || further) && parameters.allows(n)) {
                 sizes.add(n);
             }
@@ -376,7 +384,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
                 .sum();
         long spent = 0;
         long known = 0;
-        for (long total = stage.phases / 8; total <= MOST_FOR_PHASES && !small.isEmpty(); total *= 2) {
+        for (long total = stage.phases / 8; total <= stage.mostPhases && !small.isEmpty(); total *= 2) {
             for (int n : small) {
                 long left = (total - spent) * PHASE_SHARES.get(small.indexOf(n)) / shares;
                 while (left > 0 && broken() == 0 && !open(n).isEmpty() && !cancelled.getAsBoolean()) {

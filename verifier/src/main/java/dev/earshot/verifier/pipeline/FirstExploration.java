@@ -173,7 +173,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
             return runs;
         }
         RunSearches<P> again = context.searches(context.system, () -> false, context::tellRefuted);
-        again.first(again.open(), Integer.MAX_VALUE, () -> false);
+        again.first(again.open(), Integer.MAX_VALUE);
         return again;
     }
 
@@ -193,7 +193,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
 
     /** Explores the claims that the store does not have, and returns how far. */
     private Map<String, Unbroken> exploreLargerGroups() {
-        Unbroken found = new Unbroken(runs.first(claims, largest, () -> proofs == ProofState.PROVED));
+        Unbroken found = new Unbroken(runs.first(claims, largest));
         return claims.stream().collect(Collectors.toMap(claim -> claim, claim -> found));
     }
 

@@ -7,34 +7,40 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.InferredLemmas;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;
+import dev.earshot.verifier.runs.RunSearches.Suspicion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Tells the goal of a search, and each claim whose last open obligation it closes. */
 final class InferenceProgress implements InvariantSearchListener {
+    /** Most searches that succeed have ended before they spend this fraction of their effort. */
+    private static final int SHARE_OF_LONG = 8;
+
     private final ObligationContext<?> stated;
     private final long effort;
     private final List<InvariantSearch.Invariant> known;
     private final List<ProofObligation> open;
-    private final Runnable onFalseLemma;
+    private final Consumer<Suspicion> suspected;
     private final Set<String> untold = new LinkedHashSet<>();
+    private LongSupplier spentSoFar = () -> 0;
 
     /**
      * @param known the invariants that the search starts from
      * @param decided the obligations with these
-     * @param onFalseLemma runs whenever a step fails only in a large group
+     * @param suspected is given each sign that a claim is false, perhaps many times
      */
     InferenceProgress(
             ObligationContext<?> stated,
             long effort,
             List<InvariantSearch.Invariant> known,
             ObligationDecisions decided,
-            Runnable onFalseLemma) {
-        this.onFalseLemma = onFalseLemma;
+            Consumer<Suspicion> suspected) {
+        this.suspected = suspected;
         this.stated = stated;
         this.effort = effort;
         this.known = known;
@@ -55,17 +61,21 @@ final class InferenceProgress implements InvariantSearchListener {
     @Override
     public void at(int done, int total, String task) {
         stated.progress.at(done, total, task);
+        if (spentSoFar.getAsLong() > effort / SHARE_OF_LONG) {
+            suspected.accept(Suspicion.LONG_INFERENCE);
+        }
     }
 
     @Override
     public void pursues(ProofObligation obligation, LongSupplier spent) {
+        spentSoFar = spent;
         stated.progress.resisting(obligation.name(), () ->
                 (int) Math.max(0, 100 - 100 * spent.getAsLong() / Math.max(1, effort)));
     }
 
     @Override
     public void failsInLargeGroup() {
-        onFalseLemma.run();
+        suspected.accept(Suspicion.FALSE_LEMMA);
     }
 
     @Override

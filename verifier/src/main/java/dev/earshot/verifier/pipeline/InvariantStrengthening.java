@@ -16,6 +16,7 @@ import dev.earshot.verifier.proof.InferredLemmas;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecision;
 import dev.earshot.verifier.proof.ObligationDecisions;
+import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -28,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -40,10 +41,11 @@ import java.util.stream.Collectors;
 final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     private final ObligationContext<P> stated;
     private final ObligationDecisions before;
-    private final BooleanSupplier findsRun;
+    private final Predicate<RunSearches.Suspicion> findsRun;
 
-    /** @param findsRun searches a run against a claim when a lemma fails only in a large group; one ends the inference */
-    InvariantStrengthening(ObligationContext<P> stated, ObligationDecisions before, BooleanSupplier findsRun) {
+    /** @param findsRun searches a run against a claim for this reason; one ends the inference */
+    InvariantStrengthening(
+            ObligationContext<P> stated, ObligationDecisions before, Predicate<RunSearches.Suspicion> findsRun) {
         this.findsRun = findsRun;
         this.stated = stated;
         this.before = before;
@@ -87,8 +89,8 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         Prover prover = stated.scheduler.prover(stated.options.proving());
         double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
         long effort = (long) (share * InvariantSearch.EFFORT);
-        InferenceProgress progress = new InferenceProgress(stated, effort, known, decided, () -> {
-            if (findsRun.getAsBoolean()) {
+        InferenceProgress progress = new InferenceProgress(stated, effort, known, decided, suspicion -> {
+            if (findsRun.test(suspicion)) {
                 prover.cancel();
             }
         });

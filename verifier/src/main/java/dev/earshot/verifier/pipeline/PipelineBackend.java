@@ -78,7 +78,7 @@ public final class PipelineBackend implements VerificationBackend {
         checks.startOnObligations(context);
         checks.startOnProofs(context, claims);
         RunSearches<?> runs = context.searches(context.system, () -> false, (claim, run) -> {});
-        runs.first(runs.open(), Integer.MAX_VALUE, () -> true);
+        runs.first(runs.open(), Integer.MAX_VALUE);
         return checks.await(new ProofsToCheck(
                 context, new ObligationDecisions(Map.of()), claims, runs.broken(), any -> true, Optional.empty()));
     }

@@ -31,6 +31,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** The stated claims, with the lemmas that the store has if those have proved exactly this input before. */
     private final ObligationContext<P> context;
 
+    private final FirstRefutation refutation;
+
     /** Generates the obligations, and reads the lemma file. */
     ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
         VerificationBackend.Setup setup = model.subject().setup();
@@ -40,6 +42,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         this.lemmaFile = new SavedLemmas<>(
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
         this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
+        this.refutation = new FirstRefutation(context);
     }
 
     /**
@@ -48,7 +51,6 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
      * @param interim is given the attempt after an inference that has failed, before the long searches for runs
      */
     ProofAttempt<P> run(Consumer<ProofAttempt<P>> interim) {
-        FirstRefutation refutation = new FirstRefutation(context);
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
         ProofAttempt<P> attempt =
                 proveFromSavedLemmas(exploration).orElseGet(() -> proveFromStatedInvariants(exploration));
@@ -124,11 +126,13 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
 
     /** Looks for runs against the claims that small groups put in doubt, and tries the proofs that are still of use. */
     private ObligationDecisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
+        refutation.showIfOfGoal(runs.minimised());
         Map<ProofObligation, Integer> refuted = prover.refuted();
         if (mayInfer() && refuted.keySet().stream().anyMatch(ProofObligation::restsOnInvariants)) {
             runs.expectInference();
         }
         runs.afterBoundedCheck(context.obligations, refuted, prover::remainder);
+        refutation.showIfOfGoal(runs.minimised());
         return prover.decide(runs.broken().keySet());
     }
 
@@ -137,9 +141,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (!attempt.runs().isUndecided() || !isForInference(attempt)) {
             return;
         }
-        attempt.use(new InvariantStrengthening<>(
-                        context, attempt.firstProofs().decisions(), attempt.runs()::afterFalseLemma)
-                .searched(lemmaFile));
+        attempt.use(
+                new InvariantStrengthening<>(context, attempt.firstProofs().decisions(), attempt.runs()::refutesAfter)
+                        .searched(lemmaFile));
+        attempt.runs().afterInference();
         if (attempt.proofs().isAllProved()) {
             attempt.exploration().storeIfComplete();
             settleByLemmas(attempt);
@@ -179,6 +184,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** The costly searches for runs against the open claims. A refutation is reported without inferred lemmas. */
     private void searchLongerRuns(ProofAttempt<P> attempt) {
         RunSearches<P> runs = attempt.runs();
+        refutation.showIfOfGoal(runs.minimised());
         runs.last(() -> false);
         attempt.note(runs.notes());
         if (!runs.broken().isEmpty()) {

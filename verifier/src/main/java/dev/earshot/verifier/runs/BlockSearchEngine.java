@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
  * @param <P> the processes
  */
 record BlockSearchEngine<P extends RoundProcess<?, ?>>(
-        Prover prover, Protocol<P> protocol, RoundSystem system, int blocks, boolean hasOneCoordinator)
+        Prover prover, Protocol<P> protocol, RoundSystem system, int blocks, BlockBounds.Restriction restriction)
         implements RunSearchEngine {
     /** Shrinking message by message would take long in a larger group, and break up its blocks. */
     private static final int LARGEST_SHRUNK = 5;
@@ -38,26 +38,25 @@ record BlockSearchEngine<P extends RoundProcess<?, ?>>(
                 query.bounds().longest(),
                 query.bounds().most(),
                 query.budget().effort(),
-                hasOneCoordinator);
+                restriction);
         try (BlockSearch<P> search = new BlockSearch<>(prover, protocol, system, query.claims(), bounds)) {
             Map<String, Trace> runs = new HashMap<>();
             Optional<BlockSearch.Refutation> next = search.smallest();
             while (next.isPresent()) {
                 Trace run = next.get().run();
-                runs.put(next.get().claim(), shrunk(run));
+                runs.put(next.get().claim(), shrunk(search.instanceFor(run.schedule()), run));
                 search.drop(next.get().claim());
                 next = search.smallest(
                         Terms.eq(Terms.n(), Terms.integer(run.schedule().n())));
             }
             query.claims().stream().filter(runs::containsKey).forEach(claim -> found.accept(claim, runs.get(claim)));
-            return new Coverage(search.effort(), OptionalInt.empty(), List.of());
+            return search.hasLeftOut()
+                    ? Coverage.INEXPRESSIBLE
+                    : new Coverage(search.effort(), OptionalInt.empty(), List.of());
         }
     }
 
-    private Trace shrunk(Trace run) {
-        return run.schedule().n() > LARGEST_SHRUNK
-                ? run
-                : Shrinker.of(protocol.withParameters(run.schedule().parameters()))
-                        .shrink(run);
+    private static Trace shrunk(Protocol<?> instance, Trace run) {
+        return run.schedule().n() > LARGEST_SHRUNK ? run : Shrinker.of(instance).shrink(run);
     }
 }

@@ -14,7 +14,9 @@ interface RunSearchEngine {
         SAMPLING,
         THREE_BLOCKS,
         COORDINATOR_AND_THREE_BLOCKS,
-        FOUR_BLOCKS
+        FOUR_BLOCKS,
+        /** As many blocks as the query has processes. */
+        SINGLE_PROCESSES
     }
 
     /**
@@ -27,6 +29,9 @@ interface RunSearchEngine {
     record Coverage(long effort, OptionalInt cutAt, List<String> limits) {
         /** Nothing to report. */
         static final Coverage NONE = new Coverage(0, OptionalInt.empty(), List.of());
+
+        /** The engine cannot express a claim of the query, so not even the smallest group is covered. */
+        static final Coverage INEXPRESSIBLE = new Coverage(0, OptionalInt.of(1), List.of());
     }
 
     /**

@@ -72,6 +72,11 @@ final class RunSearchFindings {
         return !broken.isEmpty();
     }
 
+    /** Records that no smaller run against the claim need be searched. */
+    void minimised(String claim) {
+        unminimised.remove(claim);
+    }
+
     boolean isUnminimised(String claim) {
         return unminimised.contains(claim);
     }

@@ -5,6 +5,7 @@ import static dev.earshot.verifier.runs.RunSearchEngine.Kind.COORDINATOR_AND_THR
 import static dev.earshot.verifier.runs.RunSearchEngine.Kind.EXPLICIT;
 import static dev.earshot.verifier.runs.RunSearchEngine.Kind.FOUR_BLOCKS;
 import static dev.earshot.verifier.runs.RunSearchEngine.Kind.SAMPLING;
+import static dev.earshot.verifier.runs.RunSearchEngine.Kind.SINGLE_PROCESSES;
 import static dev.earshot.verifier.runs.RunSearchEngine.Kind.THREE_BLOCKS;
 import static dev.earshot.verifier.runs.RunSearchFindings.Quality.ANY;
 import static dev.earshot.verifier.runs.RunSearchFindings.Quality.MINIMAL;
@@ -29,8 +30,6 @@ record RunSearchPlanEntry(
     enum Stage {
         /** Before the first proofs in the smallest groups, and beside them in the others. */
         FIRST,
-        /** After that, unless all is proved by then. */
-        UNCONFIRMED,
         /** A proof resists, and small groups have no counterexample to it. */
         RESISTING,
         /** Small groups have counterexamples to obligations, or a run has cancelled the first proofs. */
@@ -39,8 +38,14 @@ record RunSearchPlanEntry(
         UNPROVED,
         /** Inference has met a step that holds in small groups, and fails in a larger one. */
         FALSE_LEMMA,
+        /** Inference has used a part of its budget, and goes on. */
+        LONG_INFERENCE,
+        /** Sampling may have found a run, which is to be shown. */
+        SAMPLED,
         /** The costly searches for the open obligations. */
         LAST,
+        /** After those, for the sampled runs that the search among blocks has left as they are. */
+        UNMINIMISED,
         /** For a reachability claim. */
         REACH,
         /** The costly searches for it, once all obligations are proved. */
@@ -54,30 +59,36 @@ record RunSearchPlanEntry(
     /** The rows of a stage run in this order, which is that of rising cost. */
     static final List<RunSearchPlanEntry> TABLE = List.of(
             new RunSearchPlanEntry(Stage.FIRST, EXPLICIT, MINIMAL, RunSearchQueries::firstPhases),
-            new RunSearchPlanEntry(Stage.UNCONFIRMED, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessRefuted),
             new RunSearchPlanEntry(Stage.RESISTING, THREE_BLOCKS, MINIMAL, among(BlockQueries::first)),
-            new RunSearchPlanEntry(Stage.RESISTING, SAMPLING, ANY, RunSearchQueries::thoroughSample),
-            new RunSearchPlanEntry(Stage.SCREENED, BOUNDED, MINIMAL, RunSearchQueries::suspectGroup),
+            new RunSearchPlanEntry(Stage.RESISTING, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessRefuted),
+            new RunSearchPlanEntry(Stage.SCREENED, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessPostponed),
             new RunSearchPlanEntry(Stage.SCREENED, EXPLICIT, MINIMAL, RunSearchQueries::stalledTerminations),
             new RunSearchPlanEntry(Stage.SCREENED, EXPLICIT, MINIMAL, RunSearchQueries::screenedClaims),
             new RunSearchPlanEntry(Stage.SCREENED, THREE_BLOCKS, MINIMAL, among(BlockQueries::firstIfScreened)),
+            new RunSearchPlanEntry(
+                    Stage.SCREENED, SINGLE_PROCESSES, MINIMAL, among(BlockQueries::fourPhasesIfScreened)),
             new RunSearchPlanEntry(Stage.UNPROVED, EXPLICIT, MINIMAL, RunSearchQueries::unprovedInvariants),
             new RunSearchPlanEntry(Stage.UNPROVED, SAMPLING, ANY, RunSearchQueries::briefSampleIfInDoubt),
             new RunSearchPlanEntry(
                     Stage.UNPROVED, COORDINATOR_AND_THREE_BLOCKS, MINIMAL, among(BlockQueries::besideCoordinator)),
             new RunSearchPlanEntry(Stage.UNPROVED, FOUR_BLOCKS, MINIMAL, among(BlockQueries::setApart)),
             new RunSearchPlanEntry(Stage.FALSE_LEMMA, FOUR_BLOCKS, MINIMAL, among(BlockQueries::suspected)),
+            new RunSearchPlanEntry(Stage.LONG_INFERENCE, SINGLE_PROCESSES, MINIMAL, among(BlockQueries::longRunsOfFew)),
+            new RunSearchPlanEntry(Stage.LONG_INFERENCE, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessRefuted),
+            new RunSearchPlanEntry(Stage.SAMPLED, SINGLE_PROCESSES, SMALLER, among(BlockQueries::smallerRuns)),
+            new RunSearchPlanEntry(Stage.SAMPLED, SINGLE_PROCESSES, MINIMAL, among(BlockQueries::otherGoals)),
+            new RunSearchPlanEntry(Stage.SAMPLED, THREE_BLOCKS, SMALLEST, among(BlockQueries::smallerGroups)),
+            new RunSearchPlanEntry(Stage.LAST, SINGLE_PROCESSES, MINIMAL, among(BlockQueries::longRunsOfFew)),
+            new RunSearchPlanEntry(Stage.LAST, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessRefuted),
             new RunSearchPlanEntry(Stage.LAST, EXPLICIT, MINIMAL, RunSearchQueries::postponed),
-            new RunSearchPlanEntry(Stage.LAST, THREE_BLOCKS, MINIMAL, among(BlockQueries::longRuns)),
             new RunSearchPlanEntry(Stage.LAST, BOUNDED, MINIMAL, RunSearchQueries::openClaims),
             new RunSearchPlanEntry(Stage.LAST, BOUNDED, MINIMAL, RunSearchQueries::throwingCode),
-            new RunSearchPlanEntry(Stage.LAST, BOUNDED, ANY, RunSearchQueries::phaseAfterRefutedInvariant),
+            new RunSearchPlanEntry(Stage.LAST, THREE_BLOCKS, MINIMAL, RunSearchQueries::goalsAmongBlocks),
+            new RunSearchPlanEntry(Stage.LAST, SINGLE_PROCESSES, MINIMAL, RunSearchQueries::goalsAmongFew),
             new RunSearchPlanEntry(Stage.LAST, SAMPLING, ANY, RunSearchQueries::goalsOfRefutedInvariants),
             new RunSearchPlanEntry(Stage.LAST, SAMPLING, ANY, RunSearchQueries::thoroughSampleIfInDoubt),
-            new RunSearchPlanEntry(Stage.LAST, FOUR_BLOCKS, MINIMAL, among(BlockQueries::suspected)),
-            new RunSearchPlanEntry(Stage.LAST, THREE_BLOCKS, SMALLEST, among(BlockQueries::smallerGroups)),
-            new RunSearchPlanEntry(Stage.LAST, BOUNDED, ANY, RunSearchQueries::sizeOfSampledRun),
-            new RunSearchPlanEntry(Stage.LAST, BOUNDED, SMALLER, RunSearchQueries::smallerRuns),
+            new RunSearchPlanEntry(Stage.LAST, FOUR_BLOCKS, MINIMAL, RunSearchQueries::fourBlocks),
+            new RunSearchPlanEntry(Stage.UNMINIMISED, BOUNDED, SMALLER, RunSearchQueries::smallerRuns),
             new RunSearchPlanEntry(Stage.REACH, EXPLICIT, WITNESS, RunSearchQueries::reachInSmallestGroups),
             new RunSearchPlanEntry(Stage.REACH, SAMPLING, WITNESS, RunSearchQueries::reachByBriefSample),
             new RunSearchPlanEntry(Stage.REACH_LAST, SAMPLING, WITNESS, RunSearchQueries::reachByThoroughSample),

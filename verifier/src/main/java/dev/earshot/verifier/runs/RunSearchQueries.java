@@ -1,7 +1,6 @@
 package dev.earshot.verifier.runs;
 
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.counterexample.SampledRuns.Stage;
 import dev.earshot.verifier.obligation.Obligations;
@@ -32,12 +31,10 @@ final class RunSearchQueries {
     private static final long STATES_ONCE_REFUTED = 10_000;
     /** The solver then gets this fraction of its budget. */
     private static final int SHARE_ONCE_REFUTED = 8;
-    /** The solver's first search gets this fraction of the budget. */
-    private static final int FIRST_SHARE = 20;
+    /** After inference, which has used most of the time that an author waits, the last searches get this fraction. */
+    private static final int SHARE_AFTER_INFERENCE = 4;
 
     private static final int LARGEST_EXPLORED = 5;
-    /** Among more processes than these, the solver finds a short run sooner than the explorer. */
-    private static final int EXPLORED_WELL = 2;
     /** A run against a termination is looked for in the group of its counterexample, and in the next up to this. */
     private static final int LARGEST_STALLING = 3;
     /** Where larger groups are the smallest that the constraints allow, the solver does not search their runs. */
@@ -66,6 +63,8 @@ final class RunSearchQueries {
     /** Whether the deep explorations wait for inference, which mostly makes them needless. */
     private boolean isPostponed;
 
+    private boolean isAfterInference;
+
     private Coverage explored = Coverage.NONE;
     private final Map<Stage, Coverage> sampled = new EnumMap<>(Stage.class);
     private final List<String> solverLimits = new ArrayList<>();
@@ -77,7 +76,7 @@ final class RunSearchQueries {
         this.least = least;
         this.findings = findings;
         this.doubts = doubts;
-        this.blocks = new BlockQueries(system, options, findings, doubts);
+        this.blocks = new BlockQueries(system, options, least, findings, doubts);
     }
 
     /** Sets the claims of the first exploration or of a search for a witness, and the largest group of the former. */
@@ -86,9 +85,13 @@ final class RunSearchQueries {
         largestFirst = Math.min(largest, LARGEST_EXPLORED);
     }
 
-    /** Leaves the deep explorations to the last stage, if sampling has taken place and no run breaks a claim. */
+    /** Leaves sampling and the deep explorations to later stages, if the blocks are searched and no run breaks a claim. */
     void postpone() {
-        isPostponed = affordsSampling();
+        isPostponed = affordsSampling() && !findings.isRefuted();
+    }
+
+    void afterInference() {
+        isAfterInference = true;
     }
 
     /** The largest group that the budget let the first exploration enter. */
@@ -99,7 +102,7 @@ final class RunSearchQueries {
     /** What was searched in vain, and which searches their budget ended. */
     List<String> notes() {
         List<String> limits = new ArrayList<>();
-        sampled.getOrDefault(Stage.THOROUGH, Coverage.NONE)
+        sampled.getOrDefault(lastSample(), Coverage.NONE)
                 .limits()
                 .forEach(how -> limits.add("against the open claims " + how));
         limits.addAll(explored.limits());
@@ -123,21 +126,9 @@ final class RunSearchQueries {
         }
     }
 
-    void thoroughSample(QueryRunner engine) {
-        if (!findings.isRefuted()) {
-            sample(Stage.THOROUGH, engine);
-        }
-    }
-
-    /** Short runs in the group of the smallest counterexample to induction. */
-    void suspectGroup(QueryRunner engine) {
-        int n = doubts.suspect(any -> true).orElse(0);
-        if (n > EXPLORED_WELL && !findings.isRefuted()) {
-            engine.search(new RunSearchQuery(
-                    Goal.BREAK,
-                    among(doubts.screened()),
-                    solved(n, n),
-                    effort(options.runningTogether() / FIRST_SHARE)));
+    void briefSampleUnlessPostponed(QueryRunner engine) {
+        if (!isPostponed) {
+            briefSampleUnlessRefuted(engine);
         }
     }
 
@@ -193,8 +184,11 @@ final class RunSearchQueries {
         }
     }
 
+    /** Lies make the solver slow, so with liars sampling does not wait for inference. */
     void briefSampleIfInDoubt(QueryRunner engine) {
-        if (doubts.isInDoubt()) {
+        boolean hasLiars =
+                system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
+        if (doubts.isInDoubt() && (!isPostponed || (hasLiars && !findings.isRefuted()))) {
             sample(Stage.BRIEF, engine);
         }
     }
@@ -205,30 +199,30 @@ final class RunSearchQueries {
                 .filter(claim -> open.contains(claim.name()))
                 .flatMapToInt(claim -> floor(claim).stream())
                 .min()
-                .ifPresent(n -> solveFrom(n, Goal.BREAK, open, options.runningTogether(), engine));
+                .ifPresent(n -> solveFrom(n, Goal.BREAK, open, lastEffort(options.runningTogether()), engine));
     }
 
     void throwingCode(QueryRunner engine) {
         if (doubts.isOpen(Obligations.DEFINEDNESS)) {
             GroupSizeLowerBound.ofDefinedness(doubts.failed())
-                    .ifPresent(n ->
-                            solveFrom(n, Goal.THROW, Set.of(Obligations.DEFINEDNESS), options.runningInAll(), engine));
+                    .ifPresent(n -> solveFrom(
+                            n,
+                            Goal.THROW,
+                            Set.of(Obligations.DEFINEDNESS),
+                            lastEffort(options.runningInAll()),
+                            engine));
         }
     }
 
-    /**
-     * Runs against properties that last a phase longer than one against an invariant. The parameters are free: sampling
-     * prefers their extremes, and a fault may need a value between them.
-     */
-    void phaseAfterRefutedInvariant(QueryRunner engine) {
+    void goalsAmongBlocks(QueryRunner engine) {
         if (refutesOnlyHelpers()) {
-            Schedule run = findings.broken().values().stream()
-                    .map(Trace::schedule)
-                    .max(Comparator.comparingInt(Schedule::n))
-                    .orElseThrow();
-            int phase = system.rounds().size();
-            int rounds = Math.min(options.phases(), (run.rounds().size() + phase - 1) / phase + 1) * phase;
-            engine.search(exactly(doubts.open(claim -> !isHelper(claim)), run.n(), rounds));
+            blocks.goals(engine);
+        }
+    }
+
+    void goalsAmongFew(QueryRunner engine) {
+        if (refutesOnlyHelpers()) {
+            blocks.goalsAmongFew(engine);
         }
     }
 
@@ -253,24 +247,28 @@ final class RunSearchQueries {
     }
 
     void thoroughSampleIfInDoubt(QueryRunner engine) {
-        if (doubts.isInDoubt() && !options.quick()) {
-            thoroughSample(engine);
+        if (doubts.isInDoubt() && !options.quick() && !findings.isRefuted()) {
+            sample(lastSample(), engine);
         }
     }
 
-    /** Sampling stops soon after its first run, and one of that size may break the other properties. */
-    void sizeOfSampledRun(QueryRunner engine) {
-        Set<String> others =
-                doubts.open(claim -> !isHelper(claim) && floor(claim).isPresent());
-        doubts.named(claim -> !isHelper(claim) && findings.isUnminimised(claim.name())).stream()
-                .findFirst()
-                .map(this::runAgainst)
-                .ifPresent(run -> shortening += engine.search(
-                                exactly(others, run.n(), run.rounds().size()))
-                        .effort());
+    private Stage lastSample() {
+        return isAfterInference ? Stage.MODERATE : Stage.THOROUGH;
     }
 
-    /** Fewer rounds, and then fewer processes, within one budget. Properties come first, as their runs are read first. */
+    private long lastEffort(long units) {
+        return isAfterInference ? units / SHARE_AFTER_INFERENCE : units;
+    }
+
+    void fourBlocks(QueryRunner engine) {
+        if (isAfterInference) {
+            blocks.fourBlocks(engine);
+        } else {
+            blocks.suspected(engine);
+        }
+    }
+
+    /** For claims that the blocks cannot express: fewer rounds, and then fewer processes, within one budget. Properties come first, as their runs are read first. */
     void smallerRuns(QueryRunner engine) {
         List<GuidedClaim> claims = system.claims().stream()
                 .filter(claim -> findings.isUnminimised(claim.name()))
@@ -322,6 +320,9 @@ final class RunSearchQueries {
 
     /** In the largest group of the first exploration, sampling and the solver do better. */
     private void exploreDeeply(Set<String> claims, QueryRunner engine) {
+        if (isAfterInference && blocks.hasSearchedSmallGroup()) {
+            return;
+        }
         explore(claims, groups(least, Math.min(LARGEST_EXPLORED, Math.max(least, LARGEST_EXPLORED - 1))), DEEP, engine);
     }
 
@@ -360,11 +361,6 @@ final class RunSearchQueries {
                 Bounds.NONE,
                 Budget.of(stage.effort()),
                 new RunSearchQuery.Hints(doubts.suspect(any -> true), minor));
-    }
-
-    private RunSearchQuery exactly(Set<String> claims, int n, int rounds) {
-        return new RunSearchQuery(
-                Goal.BREAK, claims, solved(n, n).rounds(rounds, rounds), effort(options.runningTogether()));
     }
 
     private Bounds groups(int fewest, int most) {
@@ -407,7 +403,7 @@ final class RunSearchQueries {
         return Objects.requireNonNull(findings.broken().get(claim)).schedule();
     }
 
-    private static boolean isHelper(GuidedClaim claim) {
+    static boolean isHelper(GuidedClaim claim) {
         return claim.isInvariant() || claim.isLemma();
     }
 }

@@ -8,6 +8,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.blocks.BlockBounds.Restriction;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.runs.RunSearchPlanEntry.Stage;
 import dev.earshot.verifier.session.SmallestGroups;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,14 @@ import java.util.function.UnaryOperator;
  * @param <P> the processes
  */
 public final class RunSearches<P extends RoundProcess<?, ?>> {
+    /** A sign that inference works on a false claim. */
+    public enum Suspicion {
+        /** A lemma is false only in a large group, which points to a wrong threshold. */
+        FALSE_LEMMA,
+        /** The search takes long, as it does where only a long run breaks a claim. */
+        LONG_INFERENCE
+    }
+
     private final Protocol<P> protocol;
     private final BooleanSupplier cancelled;
     private final RunSearchFindings findings;
@@ -38,7 +48,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     private final RunSearchQueries queries;
     private final ExplicitStateSearch<P> explicit;
     private final BoundedModelChecking<P> bounded;
-    private final BiFunction<Integer, Boolean, RunSearchEngine> blocks;
+    private final BiFunction<Integer, Restriction, RunSearchEngine> blocks;
 
     /**
      * Searches that have not begun.
@@ -62,8 +72,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         this.queries = new RunSearchQueries(system, options, groups.least(), findings, doubts);
         this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
-        this.blocks = (count, hasOneCoordinator) ->
-                new BlockSearchEngine<>(searcher, protocol, system, count, hasOneCoordinator);
+        this.blocks = (count, restriction) -> new BlockSearchEngine<>(searcher, protocol, system, count, restriction);
     }
 
     /** By claim, a run that breaks it. */
@@ -88,21 +97,24 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The stages of every verification.
+     * The first exploration, which every verification makes.
      *
      * @param largest a bound on the explored groups
-     * @param isProved asked whether all obligations are proved by now
      * @return the largest group that the budget let the exploration enter
      */
-    public int first(Set<String> claims, int largest, BooleanSupplier isProved) {
+    public int first(Set<String> claims, int largest) {
         exploreUpTo(claims, largest);
-        run(Stage.UNCONFIRMED, isProved);
         return queries.entered();
     }
 
-    /** Inference follows the proofs, so the deep explorations are left to {@link #last}. */
+    /** Inference follows the proofs, so sampling and the deep explorations wait for it. */
     public void expectInference() {
         queries.postpone();
+    }
+
+    /** Inference has taken its time, so {@link #last} gets smaller budgets. */
+    public void afterInference() {
+        queries.afterInference();
     }
 
     /** A claim that resists the short attempts at a proof is often false in a large group. */
@@ -137,13 +149,21 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Searches among more blocks, since a lemma that is false only in a large group points to a wrong threshold.
+     * Makes the searches that a sign from inference calls for, the first time that it is seen.
      *
      * @return whether a run breaks a claim
      */
-    public boolean afterFalseLemma() {
-        run(Stage.FALSE_LEMMA, () -> false);
+    public boolean refutesAfter(Suspicion suspicion) {
+        run(suspicion == Suspicion.FALSE_LEMMA ? Stage.FALSE_LEMMA : Stage.LONG_INFERENCE, () -> false);
         return findings.isRefuted();
+    }
+
+    /** Replaces sampled runs by smaller ones, where that is cheap, and gives the runs that no later search replaces. */
+    public Map<String, Trace> minimised() {
+        run(Stage.SAMPLED, () -> false);
+        Map<String, Trace> runs = new LinkedHashMap<>(findings.broken());
+        runs.keySet().removeIf(findings::isUnminimised);
+        return runs;
     }
 
     /** Whether a run may break a claim, and none was found. */
@@ -157,7 +177,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
      * @param needless asked between their steps whether to stop
      */
     public void last(BooleanSupplier needless) {
-        run(Stage.LAST, needless);
+        List.of(Stage.LAST, Stage.SAMPLED, Stage.UNMINIMISED).forEach(stage -> run(stage, needless));
     }
 
     /**
@@ -192,9 +212,12 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
                 RunSearchEngine engine = switch (row.engine()) {
                     case EXPLICIT -> explicit;
                     case BOUNDED -> bounded.until(needless);
-                    case THREE_BLOCKS -> blocks.apply(3, false);
-                    case COORDINATOR_AND_THREE_BLOCKS -> blocks.apply(4, true);
-                    case FOUR_BLOCKS -> blocks.apply(4, false);
+                    case THREE_BLOCKS -> blocks.apply(3, Restriction.NONE);
+                    case COORDINATOR_AND_THREE_BLOCKS -> blocks.apply(4, Restriction.ONE_COORDINATOR);
+                    case FOUR_BLOCKS -> blocks.apply(4, Restriction.NONE);
+                    case SINGLE_PROCESSES ->
+                        (query, found) -> blocks.apply(query.bounds().most(), Restriction.SINGLE_PROCESSES)
+                                .search(query, found);
                     case SAMPLING ->
                         new RandomSamplingEngine(protocol, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
                 };

@@ -61,6 +61,62 @@ class BlockSearchTest {
                 .hasValueSatisfying(it -> assertThat(it.claim()).isEqualTo("agreement"));
     }
 
+    /** Counts the rounds in a row in which it has heard exactly as many as it is told, which is no parameter. */
+    static final class Streak extends DecidingProcess<Boolean, Boolean> {
+        final long wanted;
+        int length;
+
+        Streak(long wanted) {
+            this.wanted = wanted;
+        }
+
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Count());
+        }
+
+        final class Count extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(true);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                length = in.size() == wanted ? length + 1 : 0;
+            }
+        }
+    }
+
+    private static Protocol<Streak> streakOf(long wanted) {
+        return Protocol.of(() -> new Streak(wanted), spec -> spec.property("short", g -> g.forAll(p -> p.length < 5)));
+    }
+
+    private static Optional<Trace> amongThreeSingle(Protocol<Streak> protocol) {
+        BlockBounds bounds = new BlockBounds(3, 6, 3, UNITS, BlockBounds.Restriction.SINGLE_PROCESSES);
+        try (BlockSearch<?> search =
+                new BlockSearch<>(new Prover(Settings.USUAL), protocol, read(protocol), Set.of("short"), bounds)) {
+            return search.smallest().map(BlockSearch.Refutation::run);
+        }
+    }
+
+    @Test
+    void an_algorithm_that_only_its_supplier_can_make_is_refuted() {
+        assertThat(smallest(streakOf(4), 6, "short").map(run -> run.schedule().n())).contains(4);
+    }
+
+    @Test
+    void single_processes_are_exactly_so_many_and_have_the_shortest_run() {
+        Trace run = amongThreeSingle(streakOf(2)).orElseThrow();
+
+        assertThat(run.schedule().n()).isEqualTo(3);
+        assertThat(run.schedule().rounds()).hasSize(5);
+        assertThat(amongThreeSingle(streakOf(4))).isEmpty();
+    }
+
     @Test
     void a_constraint_excludes_the_run() {
         Protocol<Quorate> few = QUORATE.withClaims(spec -> {

@@ -72,7 +72,7 @@ class VariantFamilyTest {
         Variant variant = new Variant("Late", VariantShape.SHORT_LAST_VOTING, new Quorums.Parameters(17));
         try (CompiledFamily family = new CompiledFamily(folder, List.of(variant))) {
             Protocol<?> protocol = family.protocol(variant);
-            BlockBounds bounds = new BlockBounds(4, 6, 100, 3_000_000, true);
+            BlockBounds bounds = new BlockBounds(4, 6, 100, 3_000_000, BlockBounds.Restriction.ONE_COORDINATOR);
             try (BlockSearch<?> search = new BlockSearch<>(
                     new Prover(Settings.USUAL),
                     protocol,

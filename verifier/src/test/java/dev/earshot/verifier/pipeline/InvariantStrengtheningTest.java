@@ -74,7 +74,7 @@ class InvariantStrengtheningTest {
                     scheduler,
                     setup);
             return new InvariantStrengthening<>(
-                            stated, stated.proofs(stated.prover).decide(Set.of()), () -> false)
+                            stated, stated.proofs(stated.prover).decide(Set.of()), any -> false)
                     .proved(lemmas, Optional.empty(), List.of());
         }
     }
