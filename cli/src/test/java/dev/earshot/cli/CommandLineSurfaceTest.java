@@ -208,6 +208,14 @@ class CommandLineSurfaceTest {
 
     @Test
     @Tag("heavy")
+    void the_results_of_deriving_a_condition_stay() throws IOException {
+        both("thresholds ECHO");
+
+        assertKept("deriving");
+    }
+
+    @Test
+    @Tag("heavy")
     void the_results_of_groups_in_real_time_stay() throws IOException {
         both("run ECHO --n 1 -P flip=0 --synchronous");
         Path group = Loopback.write(folder, 1, "protocol = LastVoting\ntls {}");
@@ -295,7 +303,8 @@ class CommandLineSurfaceTest {
 
     /** The facts of all releases that are not among these, each after the name of its release. */
     private static List<String> missing(String topic, Set<String> facts) throws IOException {
-        assertThat(LISTS.resolve("20329b77").resolve(topic + ".facts")).isNotEmptyFile();
+        String first = topic.equals("deriving") ? "0.7.0" : "20329b77";
+        assertThat(LISTS.resolve(first).resolve(topic + ".facts")).isNotEmptyFile();
         List<String> missing = new ArrayList<>();
         try (Stream<Path> files = Files.walk(LISTS)) {
             for (Path list : files.filter(file -> file.endsWith(topic + ".facts"))

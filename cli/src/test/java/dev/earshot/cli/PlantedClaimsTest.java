@@ -44,6 +44,8 @@ class PlantedClaimsTest {
             "verify @ --cases 20 --format html",
             "verify @ --cases 20 --annotations --obligations");
 
+    private static final String THRESHOLDS = "thresholds @";
+
     private static final List<String> VARYING = List.of(
             "explain @",
             "explain @ --weaken",
@@ -114,6 +116,7 @@ class PlantedClaimsTest {
             assertFails(all.get(0), mode);
             assertFails(any(all.subList(1, all.size())), mode);
         }
+        assertFails(all.get(0), THRESHOLDS);
         assertFailsInJunit(all.get(0));
     }
 
@@ -149,6 +152,13 @@ class PlantedClaimsTest {
         }
         VARYING.forEach(mode -> assertPasses(CORRECT, mode));
         RUNNING.forEach(mode -> assertPasses(CORRECT, mode));
+    }
+
+    @Test
+    @Tag("heavy")
+    void thresholds_derives_no_condition_for_a_false_claim_or_names_it_as_not_checked() throws IOException {
+        compiled(eachKind()).forEach(planted -> assertFails(planted, THRESHOLDS));
+        assertPasses(CORRECT, THRESHOLDS);
     }
 
     @Tag("heavy")
@@ -257,8 +267,11 @@ class PlantedClaimsTest {
                 .isTrue();
     }
 
-    /** No given run shows that a state is unreachable. */
+    /** No given run shows that a state is unreachable, and a condition on thresholds is for the properties and steps. */
     private static boolean isOutOfScope(Kind kind, String mode) {
+        if (mode.equals(THRESHOLDS)) {
+            return !kind.statement.contains("spec.property") && !kind.statement.contains("spec.step");
+        }
         return RUNNING.contains(mode) && kind == Kind.REACHABLE;
     }
 

@@ -86,6 +86,23 @@ class ThresholdsCommandTest {
 
     @Test
     @Tag("heavy")
+    void a_condition_that_allows_only_one_process_is_none() throws IOException {
+        Ran ran = thresholds("spec.property(\"alone\", g -> g.n() == 1 || g.none(p -> p.x));");
+
+        assertThat(ran.out()).startsWith("NO CONDITION Poll");
+    }
+
+    @Test
+    @Tag("heavy")
+    void an_assumption_that_the_enforced_condition_does_not_imply_is_never_left_out() throws IOException {
+        Ran ran = thresholds("spec.assume(dev.earshot.specs.heardof.PerRound.noSplit());"
+                + " spec.enforce(\"quorum\", (p, heard) -> heard >= p.q);");
+
+        assertThat(ran.both()).containsPattern("^(DERIVED|GAVE UP) Poll").doesNotContain("left out", "REFUTED");
+    }
+
+    @Test
+    @Tag("heavy")
     void a_condition_without_a_proof_is_a_conjecture() throws IOException {
         // false, but only in groups that no search reaches
         Ran ran = thresholds("spec.property(\"small\", g -> g.n() < 100_000 || g.none(p -> p.decided()));");

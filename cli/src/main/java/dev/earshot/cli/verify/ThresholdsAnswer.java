@@ -30,13 +30,14 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
     private enum Finding {
         PROVED,
         CONJECTURE,
-        NONE
+        NONE,
+        UNKNOWN
     }
 
     private Finding finding() {
         return derived.report()
                 .map(report -> Reports.of(List.of(report)).exitCode() == 0 ? Finding.PROVED : Finding.CONJECTURE)
-                .orElse(Finding.NONE);
+                .orElse(derived.limit().isPresent() ? Finding.UNKNOWN : Finding.NONE);
     }
 
     Answer answer() {
@@ -68,6 +69,12 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
 
     private String text() {
         String subject = protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims);
+        if (derived.limit().isPresent()) {
+            return "GAVE UP " + subject + "\n\n  " + why(derived.limit().get()) + ", after "
+                    + Words.count(derived.runs(), "run")
+                    + " against more liberal conditions\n  last proposed, and not known to be safe: "
+                    + condition() + "\n  fix a parameter as a constant, or state a condition and ask verify\n" + form();
+        }
         if (derived.report().isEmpty()) {
             return "NO CONDITION " + subject + "\n\n  " + Words.count(derived.runs(), "run")
                     + " broke a claim under every condition that was tried; verify shows such a run\n" + form();
@@ -87,6 +94,14 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
                     + " paste it, and verify tells what is missing\n");
         }
         return text.toString();
+    }
+
+    private static String why(DerivedCondition.Limit limit) {
+        return switch (limit) {
+            case EFFORT -> "the search for unsafe values reached its budget";
+            case VERIFICATIONS ->
+                "the unsafe values need runs that the search among blocks does not find, such as those of many phases";
+        };
     }
 
     private String condition() {

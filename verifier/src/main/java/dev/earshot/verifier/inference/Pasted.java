@@ -34,12 +34,18 @@ import javax.tools.ToolProvider;
  * class in its package, and loaded with copies of its classes. These live in a temporary folder until this is closed.
  */
 public final class Pasted implements AutoCloseable {
-    private static final String NAME = "InferredInvariants";
-
     private final Class<?> type;
+    private final String className;
     private final Path folder;
 
+    /** For inferred invariants. */
     public Pasted(Class<?> type) throws IOException {
+        this(type, "InferredInvariants");
+    }
+
+    /** @param className that of the compiled statements, by which reports cite their lines */
+    public Pasted(Class<?> type, String className) throws IOException {
+        this.className = className;
         this.type = type;
         this.folder = Files.createTempDirectory("earshot-infer");
     }
@@ -56,8 +62,8 @@ public final class Pasted implements AutoCloseable {
             Files.createDirectories(file.getParent());
             Files.write(file, Access.withinPackage(member));
         }
-        compile(Files.writeString(folder.resolve(NAME + ".java"), source(statements)));
-        String name = type.getPackageName().isEmpty() ? NAME : type.getPackageName() + "." + NAME;
+        compile(Files.writeString(folder.resolve(className + ".java"), source(statements)));
+        String name = type.getPackageName().isEmpty() ? className : type.getPackageName() + "." + className;
         ClassLoader loader = new ClassCopies(type, files());
         try {
             Object more = loader.loadClass(name).getConstructor().newInstance();
@@ -88,7 +94,8 @@ public final class Pasted implements AutoCloseable {
         String process = "<" + StateAccessPaths.name(type, type) + used + ">";
         // the head shares the first line, so that reports count the lines of what is printed
         return (type.getPackageName().isEmpty() ? "" : "package " + type.getPackageName() + "; ")
-                + "public final class " + NAME + declared + " implements " + Specification.class.getName() + process
+                + "public final class " + className + declared + " implements " + Specification.class.getName()
+                + process
                 + " { public void specify(" + Spec.class.getName() + process + " spec) { "
                 + String.join("\n", statements) + "\n} }\n";
     }

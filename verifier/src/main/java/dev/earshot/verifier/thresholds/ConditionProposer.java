@@ -20,6 +20,9 @@ final class ConditionProposer {
     @SuppressWarnings("ArrayRecordComponent") // it is never compared, and the words are read in the innermost loop
     private record Candidate(Inequality inequality, long[] allowed, int count) {}
 
+    /** The points of the largest group. One process alone is nearly always safe, so a condition must allow one of these. */
+    private final List<int[]> largest;
+
     /** The most liberal first. */
     private final List<Candidate> candidates = new ArrayList<>();
 
@@ -34,6 +37,12 @@ final class ConditionProposer {
 
     /** @param points those that count for how liberal a condition is */
     ConditionProposer(ConditionForm form, List<int[]> points) {
+        int n = points.stream()
+                .mapToInt(point -> point[form.parameters()])
+                .max()
+                .orElse(0);
+        this.largest =
+                points.stream().filter(point -> point[form.parameters()] == n).toList();
         for (List<Integer> factors : form.sums()) {
             addCandidates(factors, points);
         }
@@ -89,7 +98,7 @@ final class ConditionProposer {
         excluding.add(bits);
     }
 
-    /** The inequalities; none while no point is excluded. Empty if no condition of the form allows any counted point. */
+    /** The inequalities; none while no point is excluded. Empty if the most liberal condition allows no point of the largest group. */
     Optional<List<Inequality>> mostLiberal() {
         if (excluding.isEmpty()) {
             return Optional.of(List.of());
@@ -106,9 +115,10 @@ final class ConditionProposer {
                 best = List.of(candidates.get(partners[i]), candidates.get(i));
             }
         }
-        return most == 0
-                ? Optional.empty()
-                : Optional.of(best.stream().map(Candidate::inequality).toList());
+        List<Inequality> condition = best.stream().map(Candidate::inequality).toList();
+        return most > 0 && largest.stream().anyMatch(point -> condition.stream().allMatch(it -> it.allows(point)))
+                ? Optional.of(condition)
+                : Optional.empty();
     }
 
     /** Finds the best partner among the more liberal candidates. It must exclude the unsafe points that this one allows. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param unusedInvariants the names of stated invariants that a run under the condition breaks, and that the proof left out
  * @param runs how many runs excluded more liberal conditions
  * @param report the verification under the statements; empty if no condition was found
+ * @param limit what ended the derivation early; the inequalities are then the last ones proposed
  */
 public record DerivedCondition(
         ConditionForm form,
@@ -25,7 +26,16 @@ public record DerivedCondition(
         List<String> replaced,
         List<String> unusedInvariants,
         int runs,
-        Optional<Report> report) {
+        Optional<Report> report,
+        Optional<Limit> limit) {
+    /** Why a derivation has ended without an answer. */
+    public enum Limit {
+        /** The search among blocks has used its budget. */
+        EFFORT,
+        /** Several conditions in a row had a run that only their verification found. */
+        VERIFICATIONS
+    }
+
     /**
      * One inequality of the condition.
      *

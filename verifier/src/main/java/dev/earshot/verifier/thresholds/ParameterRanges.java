@@ -41,7 +41,10 @@ final class ParameterRanges {
             Term formula = constraint.at().get(0).formula();
             List<Term> parts = formula.operands(Operator.AND);
             if (Rewriting.functions(formula).stream().anyMatch(it -> it.role() != Role.PARAMETER)) {
-                // it says what is given of the initial state
+                // it says what is given of the initial state, and stays in force
+                if (parametersIn(formula) > 0) {
+                    kept.add(constraint.name());
+                }
                 continue;
             }
             if (parts.stream().allMatch(part -> parametersIn(part) == 0 || isBound(part))) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.thresholds;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -14,6 +15,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.Pasted;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.thresholds.DerivedCondition.Limit;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.io.IOException;
@@ -38,8 +40,8 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
-    /** After so many unsafe points the form is taken not to fit. */
-    private static final int MOST_RUNS = 2_000;
+    /** The effort for all searches among blocks, in the solver's units. */
+    private static final long EFFORT = 60_000_000;
 
     /** How often a run that only the verification finds may lead to another condition. */
     private static final int MOST_VERIFICATIONS = 4;
@@ -84,7 +86,8 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         this.reader = reader;
         this.progress = progress;
         this.prover = new Prover(options.proving());
-        this.verifier = new Verifier(options, progress, reader).inferring(true);
+        // a refutation there only excludes a point, and is not shown
+        this.verifier = new Verifier(options, progress::at, reader).inferring(true);
         this.ranges = new ParameterRanges(system);
         this.form = ConditionForm.of(parameters);
         this.fields = system.parameters().stream().map(Vocabulary::fieldOf).toList();
@@ -111,40 +114,55 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         RoundSystem system = reader.read(free).orElseThrow().model();
         try (UnsafePointSearch<P> search =
                 new UnsafePointSearch<>(prover, free, system, searched, ranges.added, points)) {
-            for (int verified = 0; verified < MOST_VERIFICATIONS; verified++) {
-                Optional<List<Inequality>> condition = withoutRuns(proposer, search);
-                if (condition.isEmpty()) {
-                    break;
-                }
-                Report report = verified(condition.get());
-                Optional<Trace> missed = refuted(report).entrySet().stream()
-                        .filter(each -> searched.contains(each.getKey()))
-                        .map(Map.Entry::getValue)
-                        .findFirst();
-                if (missed.isEmpty()) {
-                    return result(parts(condition.get(), search), statements(condition.get()), Optional.of(report));
-                }
-                exclude(missed.get(), proposer);
-            }
+            return derive(proposer, search, searched);
         }
-        return result(List.of(), List.of(), Optional.empty());
+    }
+
+    private DerivedCondition derive(ConditionProposer proposer, UnsafePointSearch<P> search, Set<String> searched) {
+        int verifications = 0;
+        while (true) {
+            Optional<List<Inequality>> proposed = proposer.mostLiberal();
+            if (proposed.isEmpty()) {
+                return result(List.of(), List.of(), Optional.empty(), Optional.empty());
+            }
+            List<Inequality> condition = proposed.get();
+            if (verifications == MOST_VERIFICATIONS) {
+                return givenUp(condition, Limit.VERIFICATIONS);
+            }
+            if (search.effort() > EFFORT || prover.isCancelled()) {
+                return givenUp(condition, Limit.EFFORT);
+            }
+            List<Trace> found = search.runsUnder(condition);
+            if (found.isEmpty()) {
+                Report report = verified(condition);
+                verifications++;
+                // where an enforced condition reads a parameter, a point can also break an assumption
+                found = refuted(report).entrySet().stream()
+                        .filter(each -> searched.contains(each.getKey()) || isAssumption(each.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList();
+                if (found.isEmpty()) {
+                    return result(
+                            parts(condition, search), statements(condition), Optional.of(report), Optional.empty());
+                }
+            }
+            found.forEach(run -> exclude(run, proposer));
+        }
+    }
+
+    private DerivedCondition givenUp(List<Inequality> last, Limit limit) {
+        List<DerivedCondition.Part> parts = last.stream()
+                .map(each -> new DerivedCondition.Part(text(each), Optional.empty()))
+                .toList();
+        return result(parts, List.of(), Optional.empty(), Optional.of(limit));
+    }
+
+    private boolean isAssumption(String name) {
+        return protocol.spec().assumptions().stream().anyMatch(it -> it.name().equals(name));
     }
 
     private boolean isKept(String name) {
         return !ranges.replaced.contains(name) && !unusedInvariants.contains(name);
-    }
-
-    /** The most liberal condition under which the search finds no run; empty if the form has none. */
-    private Optional<List<Inequality>> withoutRuns(ConditionProposer proposer, UnsafePointSearch<P> search) {
-        while (runs < MOST_RUNS && !prover.isCancelled()) {
-            Optional<List<Inequality>> proposed = proposer.mostLiberal();
-            List<Trace> found = proposed.map(search::runsUnder).orElse(List.of());
-            if (found.isEmpty()) {
-                return proposed;
-            }
-            found.forEach(run -> exclude(run, proposer));
-        }
-        return Optional.empty();
     }
 
     private void exclude(Trace run, ConditionProposer proposer) {
@@ -162,7 +180,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         unusedInvariants.clear();
         while (true) {
             Report report;
-            try (Pasted pasted = new Pasted(protocol.type())) {
+            try (Pasted pasted = new Pasted(protocol.type(), "DerivedCondition")) {
                 report = verifier.verify(
                         pasted.protocol(protocol.parameters(), this::isKept, statements(condition)), claims);
             } catch (IOException e) {
@@ -170,7 +188,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             }
             Set<String> refuted = refuted(report).keySet();
             if (refuted.isEmpty()
-                    || refuted.stream().anyMatch(it -> claims.contains(it) || !isKept(it))
+                    || refuted.stream().anyMatch(it -> claims.contains(it) || isAssumption(it) || !isKept(it))
                     || refuted.contains(Obligations.DEFINEDNESS)) {
                 return report;
             }
@@ -198,17 +216,28 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         return inequality.text(Stream.concat(fields.stream(), Stream.of("n")).toList(), " ");
     }
 
+    /** A claim that stays may already be named by the text. */
+    private String name(Inequality inequality) {
+        String text = text(inequality);
+        boolean isTaken = ranges.kept.contains(text)
+                || ClaimStatusTable.of(protocol.spec()).has(text);
+        return isTaken ? "derived: " + text : text;
+    }
+
     private List<String> statements(List<Inequality> condition) {
         List<String> java = Stream.concat(fields.stream().map(field -> "p." + field), Stream.of("p.n()"))
                 .toList();
         return Stream.concat(ranges.added.stream(), condition.stream())
-                .map(it -> "spec.constrain(\"" + text(it) + "\", p -> " + it.text(java, " * ") + ");")
+                .map(it -> "spec.constrain(\"" + name(it) + "\", p -> " + it.text(java, " * ") + ");")
                 .toList();
     }
 
     private DerivedCondition result(
-            List<DerivedCondition.Part> parts, List<String> statements, Optional<Report> report) {
+            List<DerivedCondition.Part> parts,
+            List<String> statements,
+            Optional<Report> report,
+            Optional<Limit> limit) {
         return new DerivedCondition(
-                form, parts, statements, ranges.kept, ranges.replaced, unusedInvariants, runs, report);
+                form, parts, statements, ranges.kept, ranges.replaced, unusedInvariants, runs, report, limit);
     }
 }

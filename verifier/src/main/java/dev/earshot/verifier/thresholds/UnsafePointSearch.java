@@ -97,6 +97,11 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
         return first(search -> search.smallest(Terms.and(others, weakened.justMissed(variables))));
     }
 
+    /** The solver's effort so far. */
+    long effort() {
+        return searches.stream().mapToLong(BlockSearch::effort).sum();
+    }
+
     private Term exactly(int[] point) {
         return Terms.and(IntStream.range(0, point.length)
                 .mapToObj(i -> Terms.eq(variables.get(i), Terms.integer(point[i])))
