@@ -81,12 +81,14 @@ class ReportedBugsTest {
     /** As the command does it, with inference. */
     private static void assertRefuted(ReportedBug bug) {
         String property = bug.wrong().spec().claims().get(0).name();
-        Verifier verifier = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create()).inferring(true);
+        Verifier verifier =
+                new Verifier(Options.usual().validating(20), Progress.none(), Reader.create()).inferring(true);
 
         assertThat(Refutations.verdict(verifier.verify(bug.wrong()), property))
                 .isInstanceOfSatisfying(
                         Verdict.Refuted.class,
-                        refuted -> assertThat(broken(bug.wrong(), refuted.trace().schedule()))
+                        refuted -> assertThat(
+                                        broken(bug.wrong(), refuted.trace().schedule()))
                                 .contains(property));
     }
 

@@ -1,4 +1,4 @@
-/** Searches runs from the initial states, with three engines in the order of one table. */
+/** Searches runs from the initial states, with several engines in the order of one table. */
 @NullMarked
 package dev.earshot.verifier.runs;
 

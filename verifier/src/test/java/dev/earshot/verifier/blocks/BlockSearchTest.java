@@ -105,7 +105,8 @@ class BlockSearchTest {
 
     @Test
     void an_algorithm_that_only_its_supplier_can_make_is_refuted() {
-        assertThat(smallest(streakOf(4), 6, "short").map(run -> run.schedule().n())).contains(4);
+        assertThat(smallest(streakOf(4), 6, "short").map(run -> run.schedule().n()))
+                .contains(4);
     }
 
     @Test

@@ -97,7 +97,8 @@ class FalseLemmaTest {
     @Tag("medium")
     void a_lemma_that_fails_only_in_a_large_group_leads_to_the_run_and_ends_the_inference() {
         Events events = new Events();
-        Protocol<Greeter> protocol = Protocol.of(Greeter::new, spec -> spec.property("agreement", Consensus.agreement()));
+        Protocol<Greeter> protocol =
+                Protocol.of(Greeter::new, spec -> spec.property("agreement", Consensus.agreement()));
 
         Report report = new Verifier(Options.usual().validating(10), events, Reader.create())
                 .inferring(true)
