@@ -40,8 +40,11 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
-    /** The effort for all searches among blocks, in the solver's units. */
-    private static final long EFFORT = 60_000_000;
+    /** The effort for all proposals and searches among blocks, in the solver's units. */
+    private static final long EFFORT = 120_000_000;
+
+    /** A proposal among the conditions on three or four parameters takes about as long as so many units. */
+    private static final long PROPOSAL = 2_000_000;
 
     /** How often a run that only the verification finds may lead to another condition. */
     private static final int MOST_VERIFICATIONS = 4;
@@ -120,7 +123,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
 
     private DerivedCondition derive(ConditionProposer proposer, UnsafePointSearch<P> search, Set<String> searched) {
         int verifications = 0;
-        while (true) {
+        for (int proposals = 0; ; proposals++) {
             Optional<List<Inequality>> proposed = proposer.mostLiberal();
             if (proposed.isEmpty()) {
                 return result(List.of(), List.of(), Optional.empty(), Optional.empty());
@@ -129,7 +132,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             if (verifications == MOST_VERIFICATIONS) {
                 return givenUp(condition, Limit.VERIFICATIONS);
             }
-            if (search.effort() > EFFORT || prover.isCancelled()) {
+            if (search.effort() + proposals * PROPOSAL > EFFORT || prover.isCancelled()) {
                 return givenUp(condition, Limit.EFFORT);
             }
             List<Trace> found = search.runsUnder(condition);
