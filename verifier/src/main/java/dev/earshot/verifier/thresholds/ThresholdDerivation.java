@@ -90,7 +90,8 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         this.progress = progress;
         this.prover = new Prover(options.proving());
         // a refutation there only excludes a point, and is not shown
-        this.verifier = new Verifier(options, progress::at, reader).inferring(true);
+        this.verifier =
+                new Verifier(options, (done, total, task) -> progress.at(done, total, task), reader).inferring(true);
         this.ranges = new ParameterRanges(system);
         this.form = ConditionForm.of(parameters);
         this.fields = system.parameters().stream().map(Vocabulary::fieldOf).toList();
