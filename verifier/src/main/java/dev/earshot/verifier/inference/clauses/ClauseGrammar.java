@@ -19,6 +19,7 @@ import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -233,6 +234,9 @@ public final class ClauseGrammar {
                 Var index = space.variables.get(0);
                 quantities.add(new Quantity(index, false, List.of(index)));
             }
+            for (Var process : List.of(P, Q)) {
+                slots.owns(space, process).forEach(test -> atom(false, test, Literal.TRUE, Literal.TRUE, 1));
+            }
         }
         subsets();
         slots.entries(P).stream().filter(Slot::isKey).forEach(this::otherKeys);
@@ -306,6 +310,10 @@ public final class ClauseGrammar {
         boolean isValue = quantity.isCarried() || one.sort() != Sort.INT;
         // what singles out a phase or a number is seldom the reason why an algorithm is correct
         double cost = other instanceof Literal || one.free().isEmpty() ? 1.2 : 1;
+        if (isAtNumberOfProcess(one) && isAtNumberOfProcess(other)) {
+            // the same at every index is easier to prove
+            cost += 0.6;
+        }
         int greater = -1;
         if (isOrdered && PredicateMiner.isSmall(other)) {
             greater = atom(true, one, other, Literal.TRUE, isValue ? cost + 0.3 : cost);
@@ -319,6 +327,10 @@ public final class ClauseGrammar {
                 && other.free().contains(Q)) {
             orders.add(new Order(greater, equal));
         }
+    }
+
+    private boolean isAtNumberOfProcess(Term term) {
+        return !Collections.disjoint(Rewriting.functions(term), landmarks.numberings);
     }
 
     private void flag(Term test) {

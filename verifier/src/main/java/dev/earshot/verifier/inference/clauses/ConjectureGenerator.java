@@ -47,6 +47,7 @@ public final class ConjectureGenerator {
                 }
             }
             votes.ballots(value);
+            owners(list, value);
         }
         hints.conditions.forEach(condition -> consequences(list, condition));
         hints.copies.forEach(copy -> sources(list, copy));
@@ -133,6 +134,18 @@ public final class ConjectureGenerator {
         if (!copy.isValue() && copy.term().sort() == Sort.INT) {
             hints.numbers.forEach(it -> list.implies(List.of(), Test.of(Terms.le(copy.term(), it.ofQ()))));
         }
+    }
+
+    /** What is in the place of a process is the value of that process. */
+    private void owners(ConjectureList list, Slot element) {
+        int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
+        grammar.spaces.stream()
+                .filter(space -> space.isSpokenBy(element.term()))
+                .flatMap(space -> grammar.slots.owns(space, Q).stream())
+                .forEach(owns -> alike(element)
+                        .forEach(source -> list.implies(
+                                List.of(Test.present(element)),
+                                list.quorum(some, Test.of(owns), Test.held(element, source)))));
     }
 
     private void quorums(ConjectureList list, List<Test> premises, Test member) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -90,18 +91,19 @@ public final class InputCarryingFields {
                 .mapToLong(it -> ((Literal) it).value())
                 .summaryStatistics();
         List<Term> bounds = new ArrayList<>();
+        UnaryOperator<Term> isFew = value -> Terms.and(
+                Terms.le(Terms.integer(marks.getMin() - 1), value),
+                Terms.le(value, Terms.integer(marks.getMax() + above)));
         for (Function each : marks.getMin() < -1 || marks.getMax() > 1 ? Set.<Function>of() : functions) {
+            List<Var> at =
+                    each.parameters().stream().map(sort -> Var.fresh("p", sort)).toList();
+            Term value = Terms.apply(each, List.<Term>copyOf(at));
             if (contains(each) && each.result() == Sort.INT) {
-                List<Var> at = each.parameters().stream()
-                        .map(sort -> Var.fresh("p", sort))
-                        .toList();
-                Term value = Terms.apply(each, List.<Term>copyOf(at));
-                bounds.add(Terms.forAll(
-                        at,
-                        Terms.and(
-                                Terms.le(Terms.integer(marks.getMin() - 1), value),
-                                Terms.le(value, Terms.integer(marks.getMax() + above)))));
+                bounds.add(Terms.forAll(at, isFew.apply(value)));
             }
+            IntStream.range(0, at.size())
+                    .filter(i -> containsKey(each, i))
+                    .forEach(i -> bounds.add(Terms.forAll(at, Terms.implies(value, isFew.apply(at.get(i))))));
         }
         return Terms.and(bounds);
     }

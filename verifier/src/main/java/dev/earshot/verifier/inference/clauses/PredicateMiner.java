@@ -62,6 +62,9 @@ public final class PredicateMiner {
     /** The functions by which the code turns a process into a number, and so into an index. */
     final Set<Function> numberings = new LinkedHashSet<>();
 
+    /** The constant indices at which code or claims read a list or array, by the Java of that collection. */
+    final Map<String, Set<Term>> indices = new HashMap<>();
+
     private final StateAccessPaths parts;
     private final CountingTerms counts;
 
@@ -154,6 +157,12 @@ public final class PredicateMiner {
         if (apply.is(Function.NUMBER) || apply.is(Function.POSITION)) {
             numberings.add((Function) apply.symbol());
         }
+        parts.of(apply)
+                .filter(part ->
+                        part.levels().size() == 1 && part.innermost().length().isPresent())
+                .filter(part -> apply.argument(1) instanceof Literal index && index.value() >= 0 && isSmall(index))
+                .ifPresent(part -> indices.computeIfAbsent(part.innermost().collection(), any -> new LinkedHashSet<>())
+                        .add(apply.argument(1)));
         if (!isComparison(apply)) {
             return;
         }

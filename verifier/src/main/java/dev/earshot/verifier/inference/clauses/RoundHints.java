@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 
 /** The roles that the rounds give to the slots of a process p: values, the numbers that rank them, and conditions. */
 final class RoundHints {
-    /** The slots that carry inputs around, and the initial values of some. */
+    /** The slots that carry inputs around or are to be agreed on, and the initial values of some. */
     final List<Slot> values = new ArrayList<>();
 
     final List<Slot> inputs = new ArrayList<>();
 
-    /** The other integers. */
+    /** The integers that do more than carry inputs. */
     final List<Slot> numbers = new ArrayList<>();
 
     /** The booleans that the author has declared, as opposed to those that say whether a part exists. */
@@ -53,6 +53,7 @@ final class RoundHints {
     final List<Test> ranges = new ArrayList<>(List.of(Test.ALWAYS));
 
     private final ClauseGrammar grammar;
+    private final AgreedNumbers agreed;
     private final Set<Function> sent = new HashSet<>();
     private final Set<Function> guards = new HashSet<>();
 
@@ -64,6 +65,7 @@ final class RoundHints {
 
     RoundHints(RoundSystem system, StateAccessPaths parts, ClauseGrammar grammar) {
         this.grammar = grammar;
+        this.agreed = new AgreedNumbers(system);
         system.rounds().forEach(this::read);
         parts.all().forEach(part -> guards.addAll(Rewriting.functions(part.guard())));
         grammar.slots.fields(P).forEach(this::classify);
@@ -143,6 +145,12 @@ final class RoundHints {
 
     private void number(Slot slot) {
         numbers.add(slot);
+        if (agreed.contains(slot.function()) && !slot.isLast() && !slot.part().isLength()) {
+            values.add(slot);
+        }
+        if (slot.part().isLength()) {
+            conditions.add(Test.of(Terms.lt(Terms.integer(0), slot.term())));
+        }
         if (slot.isKey()) {
             conditions.add(Test.of(StateSlots.anyKey(slot)).ofQ());
         } else if (isSent(slot)) {
@@ -225,7 +233,8 @@ final class RoundHints {
 
     /** Whether the number is in the same entry as the value, or is for all entries. */
     private static boolean isBeside(Slot number, Slot value) {
-        return number.keys().isEmpty() || number.keys().equals(value.keys());
+        return !number.equals(value)
+                && (number.keys().isEmpty() || number.keys().equals(value.keys()));
     }
 
     private boolean meet(Function one, Function other) {

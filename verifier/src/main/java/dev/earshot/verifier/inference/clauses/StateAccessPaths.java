@@ -123,7 +123,7 @@ public final class StateAccessPaths {
 
         Term guardAt(List<Term> given) {
             return Terms.and(instance(guard, given).operands(Operator.AND).stream()
-                    .filter(it -> !isRangeOfProcesses(it))
+                    .filter(it -> !isRangeOfProcesses(it) && !it.equals(Terms.lt(Terms.integer(0), Terms.n())))
                     .toList());
         }
     }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  *   <li>each constant, if there are few: in a short array, and with keys that are booleans or enums;
  *   <li>otherwise the variables of a {@link KeySpace};
  *   <li>p and q, if the keys are processes or an array has an element for each;
- *   <li>the last index of a list;
+ *   <li>the last index of a list, and a few constant indices that code or claims use;
  *   <li>the fields of p and q, in a set or map.
  * </ul>
  */
@@ -70,6 +70,18 @@ final class StateSlots {
 
     List<KeySpace> spaces() {
         return List.copyOf(spaces.values());
+    }
+
+    /** That the key is the place of the process, if it is an index into an array with a place for each. */
+    List<Term> owns(KeySpace space, Var process) {
+        Var index = space.variables.get(0);
+        boolean isPlace = index.sort() == Sort.INT
+                && space.anchors().stream()
+                        .anyMatch(it -> it.operands(Operator.AND).contains(Terms.lt(index, Terms.n())));
+        return landmarks.numberings.stream()
+                .filter(any -> isPlace)
+                .map(number -> Terms.eq(index, Terms.apply(number, process)))
+                .toList();
     }
 
     /** Whether the function may matter to an invariant, and no slot reads it. */
@@ -134,6 +146,9 @@ final class StateSlots {
         if (level.length().isPresent()) {
             Term length = part.instance(level.length().get(), outer);
             single.addAll(indices(length));
+            landmarks.indices.getOrDefault(level.collection(), Set.of()).stream()
+                    .limit(SHORT_ARRAY)
+                    .forEach(single::add);
             isQuantified = PredicateMiner.isSmall(length) && !isShort(length);
         } else if (!level.type().isRecord()) {
             single.addAll(fieldsAsKeys(part, level));

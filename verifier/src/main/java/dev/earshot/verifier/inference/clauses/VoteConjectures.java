@@ -81,9 +81,10 @@ final class VoteConjectures {
         if (ballot.keys().size() < chosen.keys().size()) {
             // one ballot is for a whole log, and the log of p may end before the entry
             List<Integer> has = List.of(list.surely(Test.same(chosen, value)));
+            List<Test> ranked = with(settled, Test.present(ballot));
             for (int threshold : hints.thresholds(later)) {
-                list.add(settled, has, List.of(list.quorum(threshold, Test.ALWAYS, later)));
-                list.add(settled, has, List.of(ahead(threshold, value, chosen, ballot)));
+                list.add(ranked, has, List.of(list.quorum(threshold, Test.ALWAYS, later)));
+                list.add(ranked, has, List.of(ahead(threshold, value, chosen, ballot)));
             }
         }
         waysToDecide(value, condition, chosen, ballot, differs);
