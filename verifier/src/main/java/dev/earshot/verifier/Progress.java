@@ -75,6 +75,15 @@ public interface Progress {
     default void resisting(String obligation, IntSupplier percentLeft) {}
 
     /**
+     * The prover makes its long attempts at this lemma, during which the budget stands still. They last until the next
+     * call of this method, of {@link #resisting} or of {@link #searched}.
+     *
+     * @hidden
+     */
+    @Internal
+    default void attempting(Optional<String> lemma) {}
+
+    /**
      * Lemmas have closed all obligations of further claims. That is no verdict: the checks follow.
      *
      * @param statements the Java of all lemmas so far

@@ -36,6 +36,9 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     /** What the search for invariants works on, or the long search for runs after it, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
 
+    /** The lemma at which the prover makes its long attempts, while there is one. */
+    private volatile Optional<String> lemma = Optional.empty();
+
     private volatile boolean hasSearched;
     private final AtomicBoolean isRefuted = new AtomicBoolean();
     private final ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -81,8 +84,15 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void resisting(String obligation, IntSupplier percentLeft) {
-        goal = Optional.of(() -> percentLeft.getAsInt() + " % of the budget left for \"" + obligation + '"');
+        lemma = Optional.empty();
+        goal = Optional.of(() -> lemma.map(it -> "a long attempt to prove \"" + it + '"')
+                .orElseGet(() -> percentLeft.getAsInt() + " % of the budget left for \"" + obligation + '"'));
         decided.resisting(goal);
+    }
+
+    @Override
+    public void attempting(Optional<String> name) {
+        lemma = name;
     }
 
     @Override

@@ -147,11 +147,16 @@ class DecidedTest {
             progress.resisting("Vote keeps: locked", () -> 40);
             nanos.set(6_000_000_000L);
             progress.still();
+            progress.attempting(Optional.of("ts <= phase"));
+            nanos.set(12_000_000_000L);
+            progress.still();
+            progress.attempting(Optional.empty());
             decided.tell();
         }
 
         assertThat(bytes.toString(UTF_8))
                 .contains("6 s, 40 % of the budget left for \"Vote keeps: locked\"")
+                .contains("12 s, a long attempt to prove \"ts <= phase\"")
                 .contains("inference stopped with 40 % of the budget left for \"Vote keeps: locked\"\n");
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.verifier.runs.RunSearches.Suspicion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -71,6 +72,11 @@ final class InferenceProgress implements InvariantSearchListener {
         spentSoFar = spent;
         stated.progress.resisting(obligation.name(), () ->
                 (int) Math.max(0, 100 - 100 * spent.getAsLong() / Math.max(1, effort)));
+    }
+
+    @Override
+    public void triesAtLength(Optional<String> lemma) {
+        stated.progress.attempting(lemma);
     }
 
     @Override

@@ -425,6 +425,11 @@ public final class ClauseGrammar {
         return spacesOfFeatures.get(feature);
     }
 
+    /** What a report calls the formula of a clause. */
+    public String name(Term clause) {
+        return ClauseNamer.of(clause, parts);
+    }
+
     /** The number of the literal for a test; -1 if there is none. */
     public int literal(Term test, boolean isNegated, boolean ifAbsent) {
         Term signed = isNegated ? Terms.not(test) : test;

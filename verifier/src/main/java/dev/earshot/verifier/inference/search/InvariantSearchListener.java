@@ -4,6 +4,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Workers;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,6 +21,9 @@ public interface InvariantSearchListener extends Workers.Told {
      * @param spent the effort so far; another thread may get an earlier figure
      */
     default void pursues(ProofObligation obligation, LongSupplier spent) {}
+
+    /** The prover begins its long attempts at the lemma with this name; without a name, it has ended them. */
+    default void triesAtLength(Optional<String> lemma) {}
 
     /** A step of the induction holds in small groups and fails in a larger one, as it does with a wrong threshold. */
     default void failsInLargeGroup() {}

@@ -189,4 +189,8 @@ final class LemmaPool {
         conjectured.addAll(plausible);
         return plausible;
     }
+
+    String name(CandidateLemma.AtPoint lemma) {
+        return grammar.name(lemma.term());
+    }
 }

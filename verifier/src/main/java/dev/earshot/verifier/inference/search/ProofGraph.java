@@ -288,7 +288,9 @@ final class ProofGraph {
         if (!isFalse
                 && isPatient
                 && goal.keeps.filter(it -> pool.isConjectured(it.lemma())).isPresent()) {
+            progress.triesAtLength(goal.keeps.map(pool::name));
             isPatient = isProved(goal, prover.prove(goal, goal.support, List.of(), Attempt.LONG));
+            progress.triesAtLength(Optional.empty());
             return isPatient;
         }
         return goal.isClaimed() && goal.unhelpful.size() < RETRIES && avoidCostliest(goal);
