@@ -109,6 +109,7 @@ class ArchitectureTest {
                     "dev.earshot.verifier.smt..",
                     "dev.earshot.verifier.reduction.encoding",
                     "dev.earshot.verifier.reduction.instances",
+                    "dev.earshot.verifier.reduction.schemes",
                     "dev.earshot.verifier.reduction.lemmas",
                     "dev.earshot.verifier.reduction.normal",
                     "dev.earshot.verifier.reduction",

@@ -9,8 +9,8 @@ import com.microsoft.z3.Z3Object;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.reduction.instances.Instance;
 import dev.earshot.verifier.reduction.instances.InstanceSearch;
+import dev.earshot.verifier.reduction.schemes.Instance;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,8 +106,6 @@ final class InstanceSolver {
             params.add("auto_config", false);
             params.add("random_seed", seed);
             params.add("relevancy", 0);
-            params.add("arith.solver", 2);
-            params.add("phase_selection", 3);
             solver.setParameters(params);
         }
 

@@ -28,6 +28,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.smt.strategy.StrategyApplicability;
@@ -57,7 +58,7 @@ class ExactCountsTest {
     private static final Term HEARD = apply(HO, ME, Q);
 
     private static final List<ProofStrategy> BY_MODELS = ProofStrategy.TABLE.stream()
-            .filter(it -> it.scope() == StrategyApplicability.COMPARED_TALLIES)
+            .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS) && it.scope() == StrategyApplicability.ANY)
             .toList();
 
     private final Prover prover = new Prover(Settings.USUAL);

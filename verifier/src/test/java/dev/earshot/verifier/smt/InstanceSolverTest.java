@@ -19,7 +19,7 @@ import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.instances.InstanceSearch;
-import dev.earshot.verifier.reduction.instances.Scheme;
+import dev.earshot.verifier.reduction.schemes.Scheme;
 import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.script.ClauseInstance;
 import dev.earshot.verifier.smt.script.Script;
@@ -199,7 +199,14 @@ class InstanceSolverTest {
 
         assertThat(origins)
                 .containsExactly(
-                        "a full set", "bounds of a count", "instance", "large sets meet", "n", "positions", "witness");
+                        "a full set",
+                        "another member",
+                        "bounds of a count",
+                        "instance",
+                        "large sets meet",
+                        "n",
+                        "positions",
+                        "witness");
         assertThat(planted).hasSizeGreaterThan(100);
         assertThat(survivors).isEmpty();
     }
@@ -230,7 +237,14 @@ class InstanceSolverTest {
         }
 
         assertThat(caught)
-                .contains("a full set", "bounds of a count", "instance", "large sets meet", "positions", "witness");
+                .contains(
+                        "a full set",
+                        "another member",
+                        "bounds of a count",
+                        "instance",
+                        "large sets meet",
+                        "positions",
+                        "witness");
     }
 
     private boolean isContradictory(InstanceSearch search, Map<Scheme, Clause> clauses) {

@@ -79,6 +79,30 @@ enum QuorumArguments {
             return of(and(a(first), lt(apply(Function.POSITION, first), n())), le(n(), add(count(Q, a(Q)), k)));
         }
     },
+    AT_MOST_ONE_HAS_A_MAJORITY {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    le(count(P, a(P)), integer(1)),
+                    forAll(P, implies(a(P), isMajority(eq(field("vote", Sort.PID, Q), P), k))));
+        }
+    },
+    TWO_LEADERS_ARE_THE_SAME {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    forAll(List.of(P, Q), implies(and(a(P), a(Q)), eq(x(P), x(Q)))),
+                    le(count(P, a(P)), add(integer(1), k)));
+        }
+    },
+    A_COUNT_AS_LARGE_AS_THE_MAILBOX_HAS_EACH_MESSAGE {
+        @Override
+        Sequent weakerBy(Term k) {
+            return of(
+                    forAll(P, implies(heard(LEADER, P), a(P))),
+                    le(count(Q, heard(LEADER, Q)), add(count(Q, and(heard(LEADER, Q), a(Q))), k)));
+        }
+    },
     A_COUNT_IS_AT_MOST_N {
         @Override
         Sequent weakerBy(Term k) {

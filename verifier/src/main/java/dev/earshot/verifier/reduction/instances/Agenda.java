@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction.instances;
 
+import dev.earshot.verifier.reduction.schemes.Instance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

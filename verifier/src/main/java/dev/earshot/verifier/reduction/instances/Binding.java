@@ -3,6 +3,7 @@ package dev.earshot.verifier.reduction.instances;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.schemes.NamedBinder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

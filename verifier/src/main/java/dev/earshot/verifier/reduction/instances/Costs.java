@@ -26,6 +26,9 @@ final class Costs {
     /** What a witness adds that is built from a process in two quorums. */
     static final int AFTER_CLOSING = 6;
 
+    /** What it adds to count known processes one by one, where the sizes may fit by accident. */
+    static final int POINTS = 11;
+
     /** What a value for a variable adds, which is no process. */
     static final int VALUE = 2;
 

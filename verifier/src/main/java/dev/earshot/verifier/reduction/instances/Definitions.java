@@ -9,6 +9,8 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.reduction.schemes.BinderNames;
+import dev.earshot.verifier.reduction.schemes.NamedBinder;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

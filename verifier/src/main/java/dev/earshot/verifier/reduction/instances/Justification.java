@@ -8,13 +8,13 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import java.util.ArrayList;
+import dev.earshot.verifier.reduction.schemes.Instance;
+import dev.earshot.verifier.reduction.schemes.NamedBinder;
+import dev.earshot.verifier.reduction.schemes.Scheme;
+import dev.earshot.verifier.reduction.schemes.Schemes;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the reasons why one model satisfies the premises, and finds the instances that these reasons lack.
  *
  * <p>A disjunction needs only one reason, and a case distinction only the case taken. A name or a defined function among
- * the reasons must have the value that its meaning gives it. The terms among the reasons are the <em>individuals</em> at
- * which universal formulas are tested.
+ * the reasons must have the value that its meaning gives it.
  */
 final class Justification {
     /** Which changes of an integer would take a reason away. */
@@ -39,28 +38,17 @@ final class Justification {
 
     private record Reason(Term ground, Bound bound, long slack) {}
 
-    /** The body of the binder must have the wanted value for all values of the variables that are not bound yet. */
-    private record Universal(NamedBinder named, Scheme scheme, long wanted, Binding binding, Ancestry ancestry) {}
-
-    /** The individuals of one kind, and what must hold of each. */
-    private static final class Domain {
-        final Map<Long, Term> members = new LinkedHashMap<>();
-        final List<Universal> universals = new ArrayList<>();
-    }
-
     private final Problem problem;
     private final GroundInstances instances;
     private final Valuation valuation;
     private final Agenda agenda;
     private final Overlaps overlaps;
     private final Topics topics;
+    private final Universals universals;
     private final SizeBounds sizes;
     private final Set<Reason> followed = new HashSet<>();
     private final Set<Term> reached = new HashSet<>();
     private final Set<Term> quantified = new HashSet<>();
-    private final Set<Long> counted = new HashSet<>();
-    private final Map<Object, Domain> domains = new HashMap<>();
-    private final boolean hasValueVariables;
 
     Justification(Problem problem, GroundInstances instances, Valuation valuation, Agenda agenda) {
         this.problem = problem;
@@ -68,15 +56,14 @@ final class Justification {
         this.valuation = valuation;
         this.agenda = agenda;
         this.topics = new Topics(problem, valuation, agenda);
+        this.universals = new Universals(problem, instances, valuation, agenda, topics, this);
         this.overlaps = new Overlaps(problem, instances, valuation, agenda, this);
         this.sizes = new SizeBounds(problem, valuation);
-        this.hasValueVariables = problem.names.all().stream()
-                .anyMatch(named -> named.variables().stream().anyMatch(it -> it.sort() != Sort.PID));
     }
 
     /** The processes that are individuals so far. */
     Collection<Term> processes() {
-        return domain(Sort.PID).members.values();
+        return universals.processes();
     }
 
     /** The mailbox that the ground application looks into; null if there is none. */
@@ -90,16 +77,8 @@ final class Justification {
         return sizes;
     }
 
-    /** The instances at this process of the universal formulas so far that lack only a process. */
-    List<Instance> universalsAt(Term process) {
-        List<Instance> all = new ArrayList<>();
-        for (Universal universal : domain(Sort.PID).universals) {
-            Binding binding = universal.binding().with(universal.binding().firstUnbound(), process);
-            if (binding.firstUnbound() < 0 && !universal.named().isCount()) {
-                all.add(new Instance(universal.scheme(), binding.terms()));
-            }
-        }
-        return all;
+    Universals universals() {
+        return universals;
     }
 
     /** Justifies the value of a formula, which must not be open. */
@@ -114,16 +93,6 @@ final class Justification {
             follow(formula, Binding.NONE);
         }
         return formula != null;
-    }
-
-    /** The side of a count has n members, so every process must be one. */
-    void everybody(Schemes.Side side, Apply count) {
-        require(new Universal(
-                side.count(),
-                problem.schemes.everybody(side),
-                side.isInside() ? 1 : 0,
-                Binding.of(side.count(), count),
-                instances.ancestry(count)));
     }
 
     /** @param slack by how much an integer may change against its bound */
@@ -232,9 +201,7 @@ final class Justification {
             reach(ground);
         } else if (named.isCount()) {
             long size = valuation.of(ground);
-            ground.arguments().stream()
-                    .filter(it -> it.sort() != Sort.PID && it.sort() != Sort.BOOL)
-                    .forEach(it -> counted.add(valuation.of(it)));
+            universals.noteCounted(ground);
             if (bound != Bound.MUST_NOT_GROW) {
                 overlaps.atLeast(new Schemes.Side(named, true), ground, size - slack);
             }
@@ -251,12 +218,7 @@ final class Justification {
             return;
         }
         Ancestry ancestry = instances.ancestry(use);
-        if (use.sort() == Sort.PID) {
-            agenda.at(ancestry.cost(), () -> admit(Sort.PID, use));
-        } else if (hasValueVariables && use.sort() != Sort.BOOL) {
-            agenda.at(ancestry.cost(), () -> admit(kindOf(use), use));
-        }
-        admitArguments(use);
+        universals.admit(use);
         int cost = ancestry.cost()
                 + (use.sort() == Sort.PID || problem.definitions.hasEquation(use.symbol()) ? 0 : ancestry.surcharge());
         for (Definitions.Definition definition : problem.definitions.of(use.symbol())) {
@@ -267,8 +229,8 @@ final class Justification {
             }
             Scheme scheme = problem.schemes.example(definition.some());
             if (binding.firstUnbound() >= 0) {
-                Universal rest = new Universal(definition.some(), scheme, 0, binding, ancestry);
-                agenda.at(cost, () -> test(rest));
+                Universals.Universal rest = new Universals.Universal(definition.some(), scheme, 0, binding, ancestry);
+                agenda.at(cost, () -> universals.test(rest));
             } else {
                 Instance instance = new Instance(scheme, binding.terms());
                 agenda.at(cost, () -> {
@@ -280,25 +242,8 @@ final class Justification {
         }
     }
 
-    private Object kindOf(Apply use) {
-        NamedBinder some = problem.schemes.witnessedBy(use.symbol());
-        return some == null
-                ? problem.kinds().ofResult(use.symbol())
-                : problem.kinds().ofVariable(some, problem.schemes.variableOf(use.symbol()));
-    }
-
-    /** Keys such as 0 or {@code k + 1} are individuals too. */
-    private void admitArguments(Apply use) {
-        for (int i = 0; hasValueVariables && i < use.arity(); i++) {
-            Term argument = use.argument(i);
-            if (argument.sort() != Sort.PID && argument.sort() != Sort.BOOL) {
-                Object kind = problem.kinds().ofArgument(use.symbol(), i);
-                agenda.at(instances.ancestry(argument).cost(), () -> admit(kind, argument));
-            }
-        }
-    }
-
-    private void need(Instance instance) {
+    /** Justifies the instance, or asks for it. */
+    void need(Instance instance) {
         if (!followIfKnown(instance)) {
             lack(instance, 0);
         }
@@ -314,8 +259,8 @@ final class Justification {
         Ancestry ancestry = instances.ancestry(atom);
         Binding binding = Binding.of(some, atom);
         if (valuation.of(atom) == 0) {
-            admitArguments(atom);
-            require(new Universal(some, problem.schemes.example(some), 0, binding, ancestry));
+            universals.admitArguments(atom);
+            universals.require(new Universals.Universal(some, problem.schemes.example(some), 0, binding, ancestry));
             return;
         }
         Instance witness = new Instance(problem.schemes.witness(some), atom.arguments());
@@ -338,82 +283,5 @@ final class Justification {
             }
         }
         return false;
-    }
-
-    private Domain domain(Object kind) {
-        return domains.computeIfAbsent(kind, any -> new Domain());
-    }
-
-    private void admit(Object kind, Term individual) {
-        Domain domain = domain(kind);
-        if (domain.members.putIfAbsent(valuation.of(individual), individual) == null) {
-            domain.universals.forEach(universal -> bind(universal, individual));
-        }
-    }
-
-    /** Tests the universal formula at each individual for its next variable, also at those that come later. */
-    private void require(Universal universal) {
-        int index = universal.binding().firstUnbound();
-        Sort sort = universal.named().variables().get(index).sort();
-        Object kind = sort == Sort.PID ? sort : problem.kinds().ofVariable(universal.named(), index);
-        Domain domain = domain(kind);
-        domain.universals.add(universal);
-        domain.members.values().forEach(individual -> bind(universal, individual));
-        if (domain.universals.size() == 1) {
-            agenda.at(agenda.cost() + Costs.UNMENTIONED, () -> {
-                if (domain.members.isEmpty() && agenda.lacksNothing()) {
-                    admit(kind, instances.arbitrary(sort));
-                }
-            });
-        }
-    }
-
-    private void bind(Universal universal, Term individual) {
-        Ancestry ancestry = universal.ancestry().with(instances.ancestry(individual));
-        int cost = Math.max(agenda.cost(), ancestry.cost());
-        if (individual.sort() != Sort.PID) {
-            boolean isTally = problem.hasCount(universal.named());
-            cost += !isTally ? Costs.VALUE : Costs.TALLY;
-        }
-        agenda.at(cost, () -> {
-            NamedBinder named = universal.named();
-            int index = universal.binding().firstUnbound();
-            Binding binding = universal.binding().with(index, individual);
-            Runnable test = () -> test(new Universal(named, universal.scheme(), universal.wanted(), binding, ancestry));
-            Problem.Subjects subjects = problem.subjects(named, index);
-            boolean isUrgent =
-                    subjects.isKey() ? instances.ancestry(individual).cost() == 0 : problem.isCentral(named.name());
-            if (isUrgent || subjects.uses().isEmpty()) {
-                test.run();
-            } else {
-                topics.whenRaised(subjects, binding, individual, binding.firstUnbound() < 0 ? Costs.HOP : 0, test);
-            }
-        });
-    }
-
-    /** Whether some count among the reasons is of each value at which the formula is tested. */
-    private boolean isCounted(Universal universal) {
-        return universal.named().variables().stream()
-                .map(universal.binding()::of)
-                .allMatch(it -> it == null || it.sort() == Sort.PID || counted.contains(valuation.of(it)));
-    }
-
-    private void test(Universal universal) {
-        Term body = universal.named().body();
-        Binding binding = universal.binding();
-        int misses = valuation.misses();
-        long value = valuation.of(body, binding);
-        int surcharge = value != Valuation.OPEN ? 0 : valuation.misses() > misses ? Costs.UNMENTIONED : Costs.OPEN;
-        if (value == universal.wanted()
-                || (value == Valuation.OPEN && valuation.achieves(body, universal.wanted(), binding))) {
-            follow(body, binding);
-        } else if (binding.firstUnbound() >= 0) {
-            require(universal);
-        } else {
-            if (value == Valuation.OPEN && problem.hasCount(universal.named()) && !isCounted(universal)) {
-                surcharge += Costs.UNMENTIONED;
-            }
-            agenda.at(agenda.cost() + surcharge, () -> need(new Instance(universal.scheme(), binding.terms())));
-        }
     }
 }

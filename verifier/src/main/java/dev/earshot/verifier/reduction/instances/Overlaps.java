@@ -3,6 +3,9 @@ package dev.earshot.verifier.reduction.instances;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.reduction.schemes.Instance;
+import dev.earshot.verifier.reduction.schemes.Scheme;
+import dev.earshot.verifier.reduction.schemes.Schemes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * Finds the sets that must meet in one model, given the sizes that its reasons need. An upper bound on a count is a lower
@@ -20,17 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class Overlaps {
     private static final int MOST_SETS = 4;
 
-    /**
-     * A side of a ground count, which needs at least so many members.
-     *
-     * @param mailbox the one whose messages are counted, if any
-     */
-    private record LargeSet(
-            Schemes.Side side,
-            Apply count,
-            long size,
-            int cost,
-            @Nullable Cell mailbox) {}
+    /** Up to so many members of a set are told apart one by one. */
+    private static final int FEW = 3;
 
     private final Problem problem;
     private final GroundInstances instances;
@@ -41,6 +35,7 @@ final class Overlaps {
     private final List<LargeSet> sets = new ArrayList<>();
     private final Map<List<Object>, LargeSet> largest = new HashMap<>();
 
+    /** The mailboxes in which everybody is heard. */
     private final Set<Cell> full = new HashSet<>();
 
     Overlaps(
@@ -72,7 +67,7 @@ final class Overlaps {
             if (side.isInside() && set.mailbox() != null) {
                 full.add(set.mailbox());
             }
-            justification.everybody(side, count);
+            justification.universals().everybody(side, count);
             return;
         }
         int earlier = sets.size();
@@ -112,26 +107,59 @@ final class Overlaps {
             int surcharge = Costs.ofOverlap(chosen.size()) + (chosen.size() == 1 ? 0 : 1);
             agenda.at(cost(chosen, Ancestry.NONE) + surcharge, () -> meet(chosen, List.of(), depth));
         }
-        long gap = depth * n - total;
-        if (chosen.size() <= 2 && gap <= 2 - chosen.size() && depth == 1 && !isEvasive(chosen)) {
-            agenda.at(cost(chosen, Ancestry.NONE) + Costs.ofOverlap(4), () -> withPoints(chosen, (int) gap + 1));
+        if (chosen.size() == 2 && total == n) {
+            justFailToMeet(chosen);
+        } else if (chosen.size() == 1 && total == n - 1) {
+            lacksAtMostOne(chosen.get(0));
+        } else if (chosen.size() == 1 && total > 1 && total <= FEW) {
+            hasSeveral(chosen.get(0));
         }
     }
 
-    /** Sets that just fail to meet do meet if so many known processes are in none of them. */
-    private void withPoints(List<LargeSet> chosen, int points) {
+    /**
+     * Two sets of n members in all meet unless every process is in one of them. So if a count of some messages equals the size
+     * of their mailbox, each message is one of them.
+     */
+    private void justFailToMeet(List<LargeSet> pair) {
+        Cell mailbox = pair.get(0).mailbox();
+        int surcharge = mailbox != null && Objects.equals(mailbox, pair.get(1).mailbox()) ? 0 : Costs.POINTS;
+        atEachProcess(pair, surcharge, process -> {
+            if (!isIn(pair, 1, process) && pair.stream().anyMatch(set -> set.membership(process, valuation) == 0)) {
+                meet(pair, List.of(process), 2);
+            }
+        });
+    }
+
+    /** No two processes are outside the set, as where at most one is a leader. */
+    private void lacksAtMostOne(LargeSet set) {
         List<Term> outside = new ArrayList<>();
-        for (Term process : justification.processes()) {
-            if (!isIn(chosen, 1, process) && chosen.stream().anyMatch(set -> membership(set, process) == 0)) {
-                List<List<Term>> tuples = points == 1
-                        ? List.of(List.of(process))
-                        : outside.stream().map(it -> List.of(it, process)).toList();
-                for (List<Term> tuple : tuples) {
-                    Ancestry ancestry = tuple.stream().map(instances::ancestry).reduce(Ancestry.NONE, Ancestry::with);
-                    agenda.at(cost(chosen, ancestry) + Costs.ofOverlap(4), () -> meet(chosen, tuple, 2));
-                }
+        atEachProcess(List.of(set), set.mailbox() == null ? Costs.OVERLAP : Costs.POINTS, process -> {
+            if (set.membership(process, valuation) == 0) {
+                outside.stream().limit(1).forEach(first -> meet(List.of(set), List.of(first, process), 2));
                 outside.add(process);
             }
+        });
+    }
+
+    /** Each member that is known calls for another, until there are enough. */
+    private void hasSeveral(LargeSet set) {
+        List<Term> members = new ArrayList<>();
+        atEachProcess(List.of(set), set.mailbox() == null ? Costs.OVERLAP : Costs.POINTS, process -> {
+            if (members.size() + 1 < set.size() && isIn(List.of(set), 1, process)) {
+                members.add(process);
+                justification.need(new Instance(
+                        problem.schemes.another(set.side(), members.size()),
+                        Schemes.joined(set.count().arguments(), members)));
+            }
+        });
+    }
+
+    private void atEachProcess(List<LargeSet> chosen, int surcharge, Consumer<Term> work) {
+        if (!isEvasive(chosen)) {
+            justification
+                    .universals()
+                    .atEachProcess(process -> agenda.at(
+                            cost(chosen, instances.ancestry(process)) + surcharge, () -> work.accept(process)));
         }
     }
 
@@ -192,7 +220,7 @@ final class Overlaps {
     private long keys(List<LargeSet> chosen) {
         Set<Long> keys = new HashSet<>();
         for (LargeSet set : chosen) {
-            int key = problem.key(set.side().count());
+            int key = problem.roles.key(set.side().count());
             if (key >= 0) {
                 keys.add(valuation.of(set.count().argument(key)));
             }
@@ -204,22 +232,13 @@ final class Overlaps {
     private boolean isIn(List<LargeSet> chosen, int depth, Term process) {
         int missed = 0;
         for (LargeSet set : chosen) {
-            if (membership(set, process) != 1 && ++missed > chosen.size() - depth) {
+            if (set.membership(process, valuation) != 1 && ++missed > chosen.size() - depth) {
                 return false;
             }
         }
         chosen.stream()
-                .filter(set -> membership(set, process) == 1)
-                .forEach(set -> justification.follow(set.side().count().body(), at(set, process)));
+                .filter(set -> set.membership(process, valuation) == 1)
+                .forEach(set -> justification.follow(set.side().count().body(), set.at(process)));
         return true;
-    }
-
-    private long membership(LargeSet set, Term process) {
-        long value = valuation.of(set.side().count().body(), at(set, process));
-        return value == Valuation.OPEN || set.side().isInside() ? value : 1 - value;
-    }
-
-    private static Binding at(LargeSet set, Term process) {
-        return Binding.of(set.side().count(), set.count()).with(0, process);
     }
 }

@@ -50,7 +50,7 @@ final class Topics {
     void raise(Apply use) {
         raise(cell(use, Binding.NONE));
         for (int i = 0; i < use.arity(); i++) {
-            for (Problem.Place place : problem.places(use.symbol(), i)) {
+            for (ArgumentRoles.Place place : problem.roles.places(use.symbol(), i)) {
                 raise(new Cell(place, valuation.of(use.argument(i))));
             }
         }
@@ -61,7 +61,7 @@ final class Topics {
      *
      * @param delay what the work costs more than that reason
      */
-    void whenRaised(Problem.Subjects subjects, Binding binding, Term individual, int delay, Runnable work) {
+    void whenRaised(ArgumentRoles.Subjects subjects, Binding binding, Term individual, int delay, Runnable work) {
         List<Cell> cells = new ArrayList<>();
         subjects.places().forEach(place -> cells.add(new Cell(place, valuation.of(individual))));
         for (Apply use : subjects.uses()) {
@@ -85,15 +85,17 @@ final class Topics {
     /** The mailbox that the application looks into; null if there is none. */
     @Nullable
     Cell mailbox(Apply use, Binding binding) {
-        Problem.Reception reception = problem.reception(use.symbol());
+        ArgumentRoles.Reception reception = problem.roles.reception(use.symbol());
         return reception == null
                 ? null
-                : new Cell(problem.round(reception.heard()), valuation.of(use.argument(reception.receiver()), binding));
+                : new Cell(
+                        problem.roles.round(reception.heard()),
+                        valuation.of(use.argument(reception.receiver()), binding));
     }
 
     private @Nullable Cell cell(Apply use, Binding binding) {
         Cell cell = valuation.cell(use, binding);
-        return cell == null ? null : cell.of(problem.round((Function) use.symbol()));
+        return cell == null ? null : cell.of(problem.roles.round((Function) use.symbol()));
     }
 
     private void raise(@Nullable Cell cell) {

@@ -8,6 +8,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.schemes.BinderNames;
+import dev.earshot.verifier.reduction.schemes.NamedBinder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

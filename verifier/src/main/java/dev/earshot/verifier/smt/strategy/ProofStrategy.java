@@ -51,7 +51,6 @@ public record ProofStrategy(
             new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
             byModels(Stage.SHORT, 3),
             byModels(Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
-            byModels(Stage.SHORT, 3).onlyFor(StrategyApplicability.COMPARED_TALLIES),
             new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .onlyFor(StrategyApplicability.COUNTS),

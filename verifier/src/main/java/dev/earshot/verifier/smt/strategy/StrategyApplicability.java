@@ -24,8 +24,6 @@ public enum StrategyApplicability {
     ANY,
     /** Those with the heard-of sets of several rounds. */
     SEVERAL_ROUNDS,
-    /** Those of one round that compare two counts of messages, as a plurality does. */
-    COMPARED_TALLIES,
     /** Those with a count. */
     COUNTS,
     /** Those with a count whose condition counts again, or orders by a rank. */
@@ -41,10 +39,6 @@ public enum StrategyApplicability {
         return switch (this) {
             case ANY -> true;
             case SEVERAL_ROUNDS -> rounds(sequent) > 1;
-            case COMPARED_TALLIES ->
-                rounds(sequent) == 1
-                        && formulas(sequent)
-                                .anyMatch(it -> Rewriting.contains(it, StrategyApplicability::comparesTallies));
             case COUNTS -> hasCount(sequent, any -> true);
             case NESTED_COUNTS -> hasCount(sequent, StrategyApplicability::isOfCountsOrRanks);
             case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
@@ -70,21 +64,6 @@ public enum StrategyApplicability {
             }
         }
         return heard.size();
-    }
-
-    private static boolean comparesTallies(Term term) {
-        return term instanceof Apply test
-                && (test.is(Operator.LE) || test.is(Operator.LT) || test.is(Operator.EQ))
-                && test.arguments().stream()
-                                .flatMap(side -> side.operands(Operator.ADD).stream())
-                                .flatMap(summand -> summand.operands(Operator.MUL).stream())
-                                .filter(StrategyApplicability::isTally)
-                                .count()
-                        > 1;
-    }
-
-    private static boolean isTally(Term term) {
-        return isCount(term) && Rewriting.functions(term).stream().anyMatch(it -> it.role() == Role.HEARD);
     }
 
     private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {

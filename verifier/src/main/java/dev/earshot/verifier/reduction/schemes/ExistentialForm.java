@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Turns a sequent into premises that contradict each other exactly if it is valid, and have no universal quantifier. */
-final class ExistentialForm {
+public final class ExistentialForm {
     private ExistentialForm() {}
 
     /** The conjuncts of the hypotheses, and last the negated goal. "All are" has become "none is not". */
-    static List<Labelled> premises(Sequent plain) {
+    public static List<Labelled> premises(Sequent plain) {
         UnaryOperator<Term> existential = Rewriting.rewriter(part -> part instanceof Bind all && all.is(Binder.FOR_ALL)
                 ? Terms.not(Terms.exists(all.variables(), Terms.not(all.body())))
                 : part);

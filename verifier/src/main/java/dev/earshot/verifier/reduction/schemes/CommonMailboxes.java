@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -32,10 +32,10 @@ import java.util.stream.Stream;
  * @param sequent valid only if the given one is: under those hypotheses each of its formulas says the same
  * @param used the labels of those hypotheses
  */
-record CommonMailboxes(Sequent sequent, Set<String> used) {
+public record CommonMailboxes(Sequent sequent, Set<String> used) {
     private static final Term RECEIVER = Terms.apply(Function.of("some receiver", List.of(), Sort.PID, Role.SKOLEM));
 
-    static CommonMailboxes of(Sequent plain) {
+    public static CommonMailboxes of(Sequent plain) {
         Map<Function, Labelled> uniform = new HashMap<>();
         Map<Function, Labelled> complete = new HashMap<>();
         List<Labelled> parts = ExistentialForm.conjuncts(plain);

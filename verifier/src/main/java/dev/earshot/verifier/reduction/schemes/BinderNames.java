@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -23,9 +23,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Gives names to binders. Those that differ only in their parts without bound variables share a name. */
-final class BinderNames {
+public final class BinderNames {
     /** A binder is the named one at these arguments, which may have binders themselves. */
-    record Use(NamedBinder named, List<Term> arguments) {}
+    public record Use(NamedBinder named, List<Term> arguments) {}
 
     private record Shape(Binder binder, List<Var> parameters, List<Var> variables, Term body) {}
 
@@ -40,34 +40,33 @@ final class BinderNames {
     private int symbols;
 
     /** @param taken the functions that have a meaning already */
-    BinderNames(Set<Function> taken) {
+    public BinderNames(Set<Function> taken) {
         this.taken = taken;
     }
 
     /** A function that occurs nowhere yet. */
-    Function fresh(String name, List<Var> parameters, Sort result, Role role) {
+    public Function fresh(String name, List<Var> parameters, Sort result, Role role) {
         List<Sort> sorts = parameters.stream().map(Var::sort).toList();
         Function made = Function.of(name + " " + ++symbols, sorts, result, role);
         return taken.contains(made) ? fresh(name, parameters, result, role) : made;
     }
 
     /** What the symbol names; null if it is no name. */
-    @Nullable
-    NamedBinder of(Symbol symbol) {
+    public @Nullable NamedBinder of(Symbol symbol) {
         return byName.get(symbol);
     }
 
-    Collection<NamedBinder> all() {
+    public Collection<NamedBinder> all() {
         return byName.values();
     }
 
     /** How a binder was named. */
-    Use use(Bind binder) {
+    public Use use(Bind binder) {
         return Objects.requireNonNull(uses.get(binder));
     }
 
     /** The term without binders. It must have no universal quantifier. */
-    Term named(Term term) {
+    public Term named(Term term) {
         Term known = done.get(term);
         if (known == null) {
             if (term instanceof Bind binder) {

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;

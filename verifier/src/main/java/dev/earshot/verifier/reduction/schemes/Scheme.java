@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
@@ -32,7 +32,7 @@ public final class Scheme {
     }
 
     /** The subject at these values of the variables. That of an overlap is the process in which the sets meet. */
-    Term subject(List<Term> values) {
+    public Term subject(List<Term> values) {
         return Rewriting.substitute(subject, Instance.substitution(clause.variables(), values));
     }
 

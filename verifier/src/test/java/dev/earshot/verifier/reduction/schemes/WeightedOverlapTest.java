@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import static dev.earshot.verifier.formula.Terms.apply;
 import static dev.earshot.verifier.formula.Terms.count;

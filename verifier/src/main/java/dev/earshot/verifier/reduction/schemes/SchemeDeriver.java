@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -24,7 +24,7 @@ public final class SchemeDeriver {
     private final BinderNames names;
     private final Map<Function, DerivedFact> definitions = new HashMap<>();
 
-    SchemeDeriver(Kernel kernel, BinderNames names) {
+    public SchemeDeriver(Kernel kernel, BinderNames names) {
         this.kernel = kernel;
         this.names = names;
     }

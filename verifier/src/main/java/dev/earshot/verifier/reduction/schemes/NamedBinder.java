@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param variables stand for the bound variables in the body
  * @param body over parameters and variables, with names in the place of its own binders
  */
-record NamedBinder(Function name, List<Var> parameters, Bind binder, List<Var> variables, Term body) {
-    boolean isCount() {
+public record NamedBinder(Function name, List<Var> parameters, Bind binder, List<Var> variables, Term body) {
+    public boolean isCount() {
         return binder.is(Binder.COUNT);
     }
 

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.reduction.instances;
+package dev.earshot.verifier.reduction.schemes;
 
 import static dev.earshot.verifier.formula.Terms.add;
 import static dev.earshot.verifier.formula.Terms.and;
@@ -35,16 +35,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that a refutation by instances may assume. Each scheme is a premise, or is true in every structure once the names
- * and witnesses have their meaning. The rest of this package only chooses among their instances.
+ * and witnesses have their meaning. The search only chooses among their instances.
  */
-final class Schemes {
+public final class Schemes {
     /**
      * The processes that a count counts, or all the others.
      *
      * @param weight for how many sets it stands in an overlap
      */
-    record Side(NamedBinder count, boolean isInside, int weight) {
-        Side(NamedBinder count, boolean isInside) {
+    public record Side(NamedBinder count, boolean isInside, int weight) {
+        public Side(NamedBinder count, boolean isInside) {
             this(count, isInside, 1);
         }
     }
@@ -60,12 +60,12 @@ final class Schemes {
     private final Map<Symbol, Integer> places = new HashMap<>();
     private final Map<Symbol, NamedBinder> witnessed = new HashMap<>();
 
-    Schemes(BinderNames names) {
+    public Schemes(BinderNames names) {
         this.names = names;
     }
 
     /** A premise, with names for its binders. */
-    Scheme premise(Labelled premise) {
+    public Scheme premise(Labelled premise) {
         Term formula = premise.formula();
         return closed(
                 premise.label(),
@@ -74,7 +74,7 @@ final class Schemes {
     }
 
     /** There is a process. */
-    Scheme somebody() {
+    public Scheme somebody() {
         return closed("n", le(integer(1), n()), it -> {
             Term anybody = it.exception(List.of());
             return List.of(it.kernel().count(it.exception(List.of()), n(), -1, List.of(anybody)));
@@ -82,7 +82,7 @@ final class Schemes {
     }
 
     /** An existential formula holds if its body does. The variables are its parameters, and then its own. */
-    Scheme example(NamedBinder some) {
+    public Scheme example(NamedBinder some) {
         return once("example", List.of(some.name()), () -> {
             Term matrix = or(some.head(), not(some.body()));
             return new Scheme("instance", some.scope(), matrix, some.head(), it -> {
@@ -94,7 +94,7 @@ final class Schemes {
     }
 
     /** An existential formula that holds has witnesses. The variables are its parameters. */
-    Scheme witness(NamedBinder some) {
+    public Scheme witness(NamedBinder some) {
         return once("witness", List.of(some.name()), () -> {
             List<Term> witnesses = new ArrayList<>();
             for (Var variable : some.variables()) {
@@ -113,7 +113,7 @@ final class Schemes {
     }
 
     /** A count is from 0 to n. The variables are its parameters. */
-    Scheme bounds(NamedBinder count) {
+    public Scheme bounds(NamedBinder count) {
         return once("bounds", List.of(count.name()), () -> {
             Term matrix = and(le(integer(0), count.head()), le(count.head(), n()));
             return new Scheme("bounds of a count", count.parameters(), matrix, count.head(), it -> {
@@ -127,7 +127,7 @@ final class Schemes {
     }
 
     /** A side with n members has every process. The variables are the count's parameters, and then the process. */
-    Scheme everybody(Side side) {
+    public Scheme everybody(Side side) {
         NamedBinder count = side.count();
         return once("everybody", List.of(count.name(), side.isInside()), () -> {
             Term matrix = or(lt(size(side, count.head()), n()), member(side, count.scope()));
@@ -149,13 +149,12 @@ final class Schemes {
      *
      * @param points how many sets of one process there are besides the sides
      */
-    Scheme overlap(List<Side> sides, int points, int depth) {
+    public Scheme overlap(List<Side> sides, int points, int depth) {
         return made.computeIfAbsent(key(sides, points, depth), any -> newOverlap(sides, points, depth));
     }
 
     /** That {@link #overlap}; null if it was never asked for. */
-    @Nullable
-    Scheme overlapIfMade(List<Side> sides, int points, int depth) {
+    public @Nullable Scheme overlapIfMade(List<Side> sides, int points, int depth) {
         return made.get(key(sides, points, depth));
     }
 
@@ -202,8 +201,35 @@ final class Schemes {
         });
     }
 
+    /**
+     * A side with more members than there are points has one that is none of them. The variables are the count's parameters,
+     * and then the points.
+     */
+    public Scheme another(Side side, int points) {
+        NamedBinder count = side.count();
+        return once("another", List.of(count.name(), side.isInside(), points), () -> {
+            List<Var> known = Stream.generate(() -> Var.fresh("p", Sort.PID))
+                    .limit(points)
+                    .toList();
+            List<Var> variables =
+                    Stream.concat(count.parameters().stream(), known.stream()).toList();
+            Function function = names.fresh("another", variables, Sort.PID, Role.SKOLEM);
+            overlaps.put(function, List.of(side));
+            Term another = apply(function, List.<Term>copyOf(variables));
+            List<Term> scope = joined(count.parameters(), List.of(another));
+            Term isNew =
+                    and(known.stream().map(point -> not(eq(another, point))).toList());
+            Term matrix = or(le(size(side, count.head()), integer(points)), and(member(side, scope), isNew));
+            return new Scheme("another member", variables, matrix, another, it -> {
+                List<DerivedFact> facts = new ArrayList<>(it.meaning(count, scope));
+                facts.add(it.kernel().count(another, mul(-1, size(side, count.binder())), 1, List.<Term>copyOf(known)));
+                return facts;
+            });
+        });
+    }
+
     /** The position of a process is below n, and tells it from the others. The variable is the process. */
-    Scheme position() {
+    public Scheme position() {
         return once("position", List.of(), () -> {
             Var p = Var.fresh("p", Sort.PID);
             return ofRing(List.of(p), RingPositionLemma.position(p), apply(Function.POSITION, p));
@@ -211,7 +237,7 @@ final class Schemes {
     }
 
     /** Whose turn it is at a small number. The variable is that number. */
-    Scheme laps() {
+    public Scheme laps() {
         return once("laps", List.of(), () -> {
             Var i = Var.fresh("i", Sort.INT);
             return ofRing(List.of(i), RingPositionLemma.laps(i), apply(Function.IN_TURN, i));
@@ -219,23 +245,22 @@ final class Schemes {
     }
 
     /** How many processes have a position below k, which has no variables. */
-    Scheme prefix(Term k) {
+    public Scheme prefix(Term k) {
         return ofRing(List.of(), RingPositionLemma.prefix(k), k);
     }
 
     /** The formula whose witness the symbol is; null if it is none. */
-    @Nullable
-    NamedBinder witnessedBy(Symbol symbol) {
+    public @Nullable NamedBinder witnessedBy(Symbol symbol) {
         return witnessed.get(symbol);
     }
 
     /** For which variable of its formula the witness stands. */
-    int variableOf(Symbol witness) {
+    public int variableOf(Symbol witness) {
         return places.getOrDefault(witness, 0);
     }
 
     /** The sets that meet in what the symbol gives; none if it is not of an {@link #overlap}. */
-    List<Side> sidesMeetingIn(Symbol symbol) {
+    public List<Side> sidesMeetingIn(Symbol symbol) {
         return overlaps.getOrDefault(symbol, List.of());
     }
 
@@ -265,7 +290,7 @@ final class Schemes {
         return side.isInside() ? condition : not(condition);
     }
 
-    static Term at(NamedBinder named, List<? extends Term> scope) {
+    public static Term at(NamedBinder named, List<? extends Term> scope) {
         return Rewriting.substitute(named.body(), Instance.substitution(named.scope(), scope));
     }
 
@@ -278,7 +303,7 @@ final class Schemes {
         return or(and(first.formula(), atLeast(least - first.weight(), rest)), atLeast(least, rest));
     }
 
-    static List<Term> joined(List<? extends Term> first, List<? extends Term> second) {
+    public static List<Term> joined(List<? extends Term> first, List<? extends Term> second) {
         List<Term> all = new ArrayList<>(first);
         all.addAll(second);
         return all;

@@ -1,0 +1,208 @@
+package dev.earshot.verifier.reduction.instances;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.reduction.schemes.Instance;
+import dev.earshot.verifier.reduction.schemes.NamedBinder;
+import dev.earshot.verifier.reduction.schemes.Scheme;
+import dev.earshot.verifier.reduction.schemes.Schemes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Tests the universal formulas among the reasons in one model at its <em>individuals</em>: the terms among those reasons. */
+final class Universals {
+    /** The body of the binder must have the wanted value for all values of the variables that are not bound yet. */
+    record Universal(NamedBinder named, Scheme scheme, long wanted, Binding binding, Ancestry ancestry) {}
+
+    /** The individuals of one kind, and what must hold of each. */
+    private static final class Domain {
+        final Map<Long, Term> members = new LinkedHashMap<>();
+        final List<Universal> universals = new ArrayList<>();
+        final List<Consumer<Term>> listeners = new ArrayList<>();
+    }
+
+    private final Problem problem;
+    private final GroundInstances instances;
+    private final Valuation valuation;
+    private final Agenda agenda;
+    private final Topics topics;
+    private final Justification justification;
+    private final Set<Long> counted = new HashSet<>();
+    private final Map<Object, Domain> domains = new HashMap<>();
+    private final boolean hasValueVariables;
+
+    Universals(
+            Problem problem,
+            GroundInstances instances,
+            Valuation valuation,
+            Agenda agenda,
+            Topics topics,
+            Justification justification) {
+        this.problem = problem;
+        this.instances = instances;
+        this.valuation = valuation;
+        this.agenda = agenda;
+        this.topics = topics;
+        this.justification = justification;
+        this.hasValueVariables = problem.names.all().stream()
+                .anyMatch(named -> named.variables().stream().anyMatch(it -> it.sort() != Sort.PID));
+    }
+
+    /** The processes that are individuals so far. */
+    Collection<Term> processes() {
+        return domain(Sort.PID).members.values();
+    }
+
+    /** Tells the listener of each process that is an individual, also of those that come later. */
+    void atEachProcess(Consumer<Term> listener) {
+        domain(Sort.PID).listeners.add(listener);
+        processes().forEach(listener);
+    }
+
+    /** The instances at this process of the universal formulas so far that lack only a process. */
+    List<Instance> at(Term process) {
+        List<Instance> all = new ArrayList<>();
+        for (Universal universal : domain(Sort.PID).universals) {
+            Binding binding = universal.binding().with(universal.binding().firstUnbound(), process);
+            if (binding.firstUnbound() < 0 && !universal.named().isCount()) {
+                all.add(new Instance(universal.scheme(), binding.terms()));
+            }
+        }
+        return all;
+    }
+
+    /** The side of a count has n members, so every process must be one. */
+    void everybody(Schemes.Side side, Apply count) {
+        require(new Universal(
+                side.count(),
+                problem.schemes.everybody(side),
+                side.isInside() ? 1 : 0,
+                Binding.of(side.count(), count),
+                instances.ancestry(count)));
+    }
+
+    /** A reason has this count, so its values are worth counting elsewhere. */
+    void noteCounted(Apply count) {
+        count.arguments().stream()
+                .filter(it -> it.sort() != Sort.PID && it.sort() != Sort.BOOL)
+                .forEach(it -> counted.add(valuation.of(it)));
+    }
+
+    /** A reason has this application, which becomes an individual. */
+    void admit(Apply use) {
+        int cost = instances.ancestry(use).cost();
+        if (use.sort() == Sort.PID) {
+            agenda.at(cost, () -> admit(Sort.PID, use));
+        } else if (hasValueVariables && use.sort() != Sort.BOOL) {
+            agenda.at(cost, () -> admit(kindOf(use), use));
+        }
+        admitArguments(use);
+    }
+
+    private Object kindOf(Apply use) {
+        NamedBinder some = problem.schemes.witnessedBy(use.symbol());
+        return some == null
+                ? problem.kinds().ofResult(use.symbol())
+                : problem.kinds().ofVariable(some, problem.schemes.variableOf(use.symbol()));
+    }
+
+    /** Keys such as 0 or {@code k + 1} are individuals too. */
+    void admitArguments(Apply use) {
+        for (int i = 0; hasValueVariables && i < use.arity(); i++) {
+            Term argument = use.argument(i);
+            if (argument.sort() != Sort.PID && argument.sort() != Sort.BOOL) {
+                Object kind = problem.kinds().ofArgument(use.symbol(), i);
+                agenda.at(instances.ancestry(argument).cost(), () -> admit(kind, argument));
+            }
+        }
+    }
+
+    private Domain domain(Object kind) {
+        return domains.computeIfAbsent(kind, any -> new Domain());
+    }
+
+    private void admit(Object kind, Term individual) {
+        Domain domain = domain(kind);
+        if (domain.members.putIfAbsent(valuation.of(individual), individual) == null) {
+            domain.universals.forEach(universal -> bind(universal, individual));
+            List.copyOf(domain.listeners).forEach(listener -> listener.accept(individual));
+        }
+    }
+
+    /** Tests the universal formula at each individual for its next variable, also at those that come later. */
+    void require(Universal universal) {
+        int index = universal.binding().firstUnbound();
+        Sort sort = universal.named().variables().get(index).sort();
+        Object kind = sort == Sort.PID ? sort : problem.kinds().ofVariable(universal.named(), index);
+        Domain domain = domain(kind);
+        domain.universals.add(universal);
+        domain.members.values().forEach(individual -> bind(universal, individual));
+        if (domain.universals.size() == 1) {
+            agenda.at(agenda.cost() + Costs.UNMENTIONED, () -> {
+                if (domain.members.isEmpty() && agenda.lacksNothing()) {
+                    admit(kind, instances.arbitrary(sort));
+                }
+            });
+        }
+    }
+
+    private void bind(Universal universal, Term individual) {
+        Ancestry ancestry = universal.ancestry().with(instances.ancestry(individual));
+        int cost = Math.max(agenda.cost(), ancestry.cost());
+        if (individual.sort() != Sort.PID) {
+            boolean isTally = problem.hasCount(universal.named());
+            cost += !isTally ? Costs.VALUE : Costs.TALLY;
+        }
+        agenda.at(cost, () -> {
+            NamedBinder named = universal.named();
+            int index = universal.binding().firstUnbound();
+            Binding binding = universal.binding().with(index, individual);
+            Runnable test = () -> test(new Universal(named, universal.scheme(), universal.wanted(), binding, ancestry));
+            ArgumentRoles.Subjects subjects = problem.roles.subjects(named, index);
+            boolean isUrgent =
+                    subjects.isKey() ? instances.ancestry(individual).cost() == 0 : problem.isCentral(named.name());
+            if (isUrgent || subjects.uses().isEmpty()) {
+                test.run();
+            } else {
+                topics.whenRaised(subjects, binding, individual, binding.firstUnbound() < 0 ? Costs.HOP : 0, test);
+            }
+        });
+    }
+
+    /** Whether some count among the reasons is of each value at which the formula is tested. */
+    private boolean isCounted(Universal universal) {
+        return universal.named().variables().stream()
+                .map(universal.binding()::of)
+                .allMatch(it -> it == null || it.sort() == Sort.PID || counted.contains(valuation.of(it)));
+    }
+
+    /** Justifies the formula at the variables bound so far, or asks for what that lacks. */
+    void test(Universal universal) {
+        Term body = universal.named().body();
+        Binding binding = universal.binding();
+        int misses = valuation.misses();
+        long value = valuation.of(body, binding);
+        int surcharge = value != Valuation.OPEN ? 0 : valuation.misses() > misses ? Costs.UNMENTIONED : Costs.OPEN;
+        if (value == universal.wanted()
+                || (value == Valuation.OPEN && valuation.achieves(body, universal.wanted(), binding))) {
+            justification.follow(body, binding);
+        } else if (binding.firstUnbound() >= 0) {
+            require(universal);
+        } else {
+            if (value == Valuation.OPEN && problem.hasCount(universal.named()) && !isCounted(universal)) {
+                surcharge += Costs.UNMENTIONED;
+            }
+            agenda.at(
+                    agenda.cost() + surcharge,
+                    () -> justification.need(new Instance(universal.scheme(), binding.terms())));
+        }
+    }
+}
