@@ -1,5 +1,6 @@
 package dev.earshot.specs;
 
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -31,6 +32,9 @@ public final class Mailbox<M> implements Iterable<M> {
     boolean looksAtAll;
     /** Whether, in that mode, a condition threw or the compared values were not totally ordered. */
     boolean threw;
+
+    /** In that mode, how often one message was chosen among others; an iteration counts as two choices. */
+    int choices;
 
     Mailbox(int n) {
         this.bySender = new Object[n];
@@ -200,6 +204,7 @@ public final class Mailbox<M> implements Iterable<M> {
      * @throws NoSuchElementException if nothing was heard
      */
     public M any() {
+        noteChoices(1);
         for (int q = 0; q < bySender.length; q++) {
             if (bySender[q] != null) {
                 return at(q);
@@ -214,6 +219,7 @@ public final class Mailbox<M> implements Iterable<M> {
      * @throws NoSuchElementException if there is none
      */
     public M any(Condition<M> condition) {
+        noteChoices(1);
         int q = first(condition, true);
         if (q >= 0) {
             return at(q);
@@ -341,6 +347,7 @@ public final class Mailbox<M> implements Iterable<M> {
      * @throws NoSuchElementException if nothing was heard
      */
     public M maxBy(IntTerm<M> key) {
+        noteChoices(1);
         M best = null;
         int bestKey = 0;
         for (int q = 0; q < bySender.length; q++) {
@@ -365,6 +372,7 @@ public final class Mailbox<M> implements Iterable<M> {
      * @throws NoSuchElementException if nothing was heard
      */
     public M maxByLong(ToLongFunction<M> key) {
+        noteChoices(1);
         M best = null;
         long bestKey = 0;
         for (M message : this) {
@@ -388,6 +396,7 @@ public final class Mailbox<M> implements Iterable<M> {
      * @throws NullPointerException if a second key is null
      */
     public <K extends Comparable<K>> M maxBy(IntTerm<M> key, Term<M, K> second) {
+        noteChoices(1);
         M best = null;
         int bestKey = 0;
         K bestSecond = null;
@@ -498,6 +507,12 @@ public final class Mailbox<M> implements Iterable<M> {
         }
     }
 
+    private void noteChoices(int more) {
+        if (whole.looksAtAll) {
+            whole.choices += more;
+        }
+    }
+
     @SuppressWarnings("unchecked")
     private int compare(M left, M right) {
         return Integer.signum(((Comparable<M>) left).compareTo(right));
@@ -510,6 +525,7 @@ public final class Mailbox<M> implements Iterable<M> {
     /** The messages in the order of their senders. */
     @Override
     public Iterator<M> iterator() {
+        noteChoices(2);
         return new Iterator<>() {
             private int next = following(0);
 
@@ -659,11 +675,33 @@ public final class Mailbox<M> implements Iterable<M> {
         public void lookAtAll(boolean all) {
             mailbox.looksAtAll = all;
             mailbox.threw = false;
+            mailbox.choices = 0;
         }
 
         /** Whether a condition threw during exhaustive evaluation, or the compared values were not totally ordered. */
         public boolean conditionThrew() {
             return mailbox.threw;
+        }
+
+        /**
+         * Whether, since exhaustive evaluation was turned on, the code may have seen more of the order of senders than
+         * which message comes first.
+         *
+         * @hidden
+         */
+        @Internal
+        public boolean hasSeenOrder() {
+            return mailbox.threw || mailbox.choices > 1;
+        }
+
+        /**
+         * Whether, since then, the code has chosen a message.
+         *
+         * @hidden
+         */
+        @Internal
+        public boolean hasChosen() {
+            return mailbox.choices > 0;
         }
 
         /** Empties the slots. */

@@ -38,7 +38,7 @@ final class ExplorationGaps {
     /** Whether the search ended before any round that the claim is limited to. */
     static boolean isBeyondBound(Searches.Done<?> done, Claim<?> claim) {
         return done.search().bounded()
-                && firstRound(done, claim) > done.plan().rounds().bound();
+                && firstRound(done, claim) > done.search().bound();
     }
 
     /** Counted from 1; 0 for a claim about all states. */
@@ -57,8 +57,8 @@ final class ExplorationGaps {
     static List<String> common(Searches.Done<?> done) {
         List<String> limits = new ArrayList<>();
         if (done.search().bounded() && done.plan().setup().options().rounds().isEmpty()) {
-            String why = done.plan().kept().why().get(Refinement.What.ROUND_NUMBER);
-            int rounds = done.plan().rounds().bound();
+            String why = done.search().whyCut().orElse(done.plan().kept().why().get(Refinement.What.ROUND_NUMBER));
+            int rounds = done.search().bound();
             limits.add("only " + rounds + " rounds were checked, because " + why + "; set the bound with --rounds");
         }
         if (done.plan().setup().altersLeaves()) {

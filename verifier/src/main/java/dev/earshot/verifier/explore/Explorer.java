@@ -18,6 +18,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.GoodPhaseSearch;
+import dev.earshot.verifier.explore.search.SearchScale;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class Explorer {
      * @throws dev.earshot.specs.ProtocolException if the code of a claim, of an assumption or of {@code init} throws
      */
     public static Exploration explore(Protocol<?> protocol, ExplorationOptions options) {
-        return exploreTyped(protocol, options);
+        return explore(protocol, options, SearchScale.USUAL);
     }
 
     /**
@@ -139,18 +140,18 @@ public final class Explorer {
         return new Searches<>(setup.withoutClaims(), code, true).graph(most);
     }
 
-    private static <P extends RoundProcess<?, ?>> Exploration exploreTyped(
-            Protocol<P> protocol, ExplorationOptions options) {
+    static <P extends RoundProcess<?, ?>> Exploration explore(
+            Protocol<P> protocol, ExplorationOptions options, SearchScale scale) {
         long started = System.nanoTime();
         Setup<P> setup = Setup.of(protocol, options);
-        Searches<P> searches = new Searches<>(setup);
+        Searches<P> searches = new Searches<>(setup, scale);
         Searches.Done<P> done = searches.run();
         Refutations<P> refutations = new Refutations<>(searches, done);
         List<ClaimResult> results = new ArrayList<>();
         List<Counterexample> counterexamples = new ArrayList<>();
         Findings findings = done.findings();
         for (int i = 0; i < setup.claims().size(); i++) {
-            results.add(result(done, setup.claims().get(i), findings.depth(i)));
+            results.add(result(done, done.plan().setup().claims().get(i), findings.depth(i)));
             if (results.get(i).outcome() == ClaimResult.Outcome.REFUTED) {
                 results.set(i, refuted(results.get(i), refutations.ofClaim(i, findings.depth(i)), counterexamples));
             }
@@ -177,7 +178,7 @@ public final class Explorer {
         Exploration.Summary summary = new Exploration.Summary(
                 protocol.name(),
                 Notes.strength(done),
-                done.search().bounded() ? OptionalInt.of(done.plan().rounds().bound()) : OptionalInt.empty(),
+                done.search().bounded() ? OptionalInt.of(done.search().bound()) : OptionalInt.empty(),
                 done.search().tally(),
                 results,
                 Notes.of(done).and(refutations.unshown()).view(),

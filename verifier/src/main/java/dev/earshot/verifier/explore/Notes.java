@@ -7,6 +7,7 @@ import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.claims.TrialSample;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.explore.state.Refinement;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * What a reader should know of a search besides its counts.
@@ -29,8 +31,7 @@ public final class Notes {
     /** How strong its verdict is. */
     static String strength(Searches.Done<?> done) {
         ExplorationOptions options = done.plan().setup().options();
-        String rounds =
-                done.search().bounded() ? " rounds=" + done.plan().rounds().bound() : "";
+        String rounds = done.search().bounded() ? " rounds=" + done.search().bound() : "";
         String turns =
                 done.plan().kept().coordinator() && !done.plan().setup().everyChoice() ? " coordinators=turns" : "";
         return "EXPLORED n=" + options.n() + " values="
@@ -66,8 +67,15 @@ public final class Notes {
                                     case ROUND_NUMBER -> "states keep the number of the round: " + why;
                                     case HEARD -> "heard-of sets are taken one by one: " + why;
                                     case SENDERS -> "senders are told apart: " + why;
-                                    case NO_SYMMETRY -> "processes are not alike: " + why;
+                                    case NO_SYMMETRY ->
+                                        (done.plan().permutesNames()
+                                                        ? "processes are renamed inside fields: "
+                                                        : "processes are not alike: ")
+                                                + why;
                                     case NO_VALUE_SYMMETRY -> "values are not alike: " + why;
+                                    case BALLOTS -> "states keep the values of ballots: " + why;
+                                    case FIELDS -> "states keep all fields: " + why;
+                                    case DECISIONS -> "states keep who has decided: " + why;
                                 }));
         done.plan()
                 .setup()
@@ -101,7 +109,36 @@ public final class Notes {
                             .mapToObj(names::get)
                             .toList()
                     + "; random runs of " + ClockTrial.phases(options.n())
-                    + " phases and a later copy of every state showed no difference");
+                    + " phases and a later copy of "
+                    + tried(done)
+                    + " showed no difference");
+        }
+        if (done.plan().ballots() != null) {
+            List<String> names = done.plan().setup().protocol().fields().names();
+            details.add("the ballots in "
+                    + Arrays.stream(done.plan().ballots().indices())
+                            .mapToObj(names::get)
+                            .toList()
+                    + " are reduced to their order, and there may be states that no run reaches; a copy of "
+                    + tried(done) + " without gaps between ballots showed nothing else");
+        }
+        if (done.plan().permutesNames()) {
+            details.add(
+                    "states that differ in the names of processes, also inside their fields, are explored as one; every situation met was run under all names");
+        }
+        if (done.plan().forgetsFields()) {
+            long dead = done.plan().trace().dead().anywhere();
+            List<String> names = done.plan().setup().protocol().fields().names();
+            details.add("states forget "
+                    + IntStream.range(0, Math.min(Long.SIZE, names.size()))
+                            .filter(f -> (dead >>> f & 1) != 0)
+                            .mapToObj(names::get)
+                            .toList()
+                    + " where nothing reads them before they are written again; every read was traced");
+        }
+        if (done.plan().decision() >= 0) {
+            details.add(
+                    "states keep the decided value, and not who has decided; no round reads that, and no claim needs it");
         }
         if (done.plan().symmetric()) {
             details.add("states that differ in the names of processes are explored as one; " + whyAlike(done.plan()));
@@ -123,11 +160,21 @@ public final class Notes {
         return ReportNotes.of(notes).andSelfChecks(details);
     }
 
+    private static String tried(Searches.Done<?> done) {
+        return done.search().samples()
+                ? "a sample of the states (each with a new local situation, and 1 in " + TrialSample.SHARE
+                        + " of the others)"
+                : "every state";
+    }
+
     private static boolean isPremise(Refinement.What what) {
         return what == Refinement.What.COORDINATOR || what == Refinement.What.COMMON_COIN;
     }
 
     private static String whyAlike(SearchSpace<?> plan) {
+        if (plan.triesOrders()) {
+            return "no code names a process, and every situation met was run in each order of messages that it can tell apart";
+        }
         if (plan.triesNames()) {
             return "every situation met was run under all names";
         }

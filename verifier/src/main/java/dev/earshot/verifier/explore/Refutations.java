@@ -42,7 +42,7 @@ final class Refutations<P extends RoundProcess<?, ?>> {
         this.searches = searches;
         this.done = done;
         this.kept = done.plan().kept();
-        this.setup = done.plan().setup();
+        this.setup = searches.setup();
         searches.startAgain();
     }
 
@@ -109,8 +109,12 @@ final class Refutations<P extends RoundProcess<?, ?>> {
     }
 
     /** A run in which good phases do not lead to the claim. */
-    Counterexample ofGoodPhases(GoodPhaseSearch.Found<P> found) {
-        GoodPhases<P> phases = found.phases();
+    Counterexample ofGoodPhases(GoodPhaseSearch.Found<P> searched) {
+        // the search may have run on a copy of the classes
+        GoodPhases<P> phases =
+                setup.terminations().get(done.plan().setup().terminations().indexOf(searched.phases()));
+        GoodPhaseSearch.Found<P> found = new GoodPhaseSearch.Found<>(
+                phases, searched.link(), searched.holds(), searched.met(), searched.threw());
         int most = done.search().rounds();
         for (int start = setup.order().opening(); start <= most; start += setup.roundsPerPhase()) {
             SearchSpace<P> plan = searches.plan(kept);

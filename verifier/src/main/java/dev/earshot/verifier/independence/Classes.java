@@ -53,6 +53,11 @@ final class Classes {
         return List.copyOf(codes.values());
     }
 
+    /** The classes that were added, in order. */
+    List<Class<?>> types() {
+        return List.copyOf(codes.keySet());
+    }
+
     /** Whether the code was not asked about before. */
     boolean isNew(ClassCode code) {
         return begun.add(code);

@@ -30,6 +30,7 @@ import java.util.Optional;
  *     the contents of messages, and on how often each was received
  * @param onlyPicks whether nothing tells processes apart but {@code any} and {@code maxBy}, with conditions and keys
  *     that depend on the content of a message alone
+ * @param senders what anything may learn of the senders of messages
  * @param claimsChange whether a claim may have side effects, so that its result for one process can depend on its
  *     evaluation for another
  * @param doubt why the code is not shown to be deterministic; empty if it is
@@ -40,16 +41,18 @@ public record CodeFacts(
         boolean namesProcesses,
         boolean tellsSendersApart,
         boolean onlyPicks,
+        SenderUse senders,
         boolean claimsChange,
         Optional<String> doubt) {
-    private static final String OUTPUT = "()Ljava/util/Optional;";
+    static final String OUTPUT = "()Ljava/util/Optional;";
 
     /** The facts of code that is only known to be deterministic. */
-    public static final CodeFacts EVERYTHING = new CodeFacts(true, true, true, true, false, true, Optional.empty());
+    public static final CodeFacts EVERYTHING =
+            new CodeFacts(true, true, true, true, false, SenderUse.NAMES, true, Optional.empty());
 
     /** Keeps the doubt about determinism, and otherwise assumes that the code may do anything. */
     public CodeFacts withoutTheRest() {
-        return new CodeFacts(true, true, true, true, false, true, doubt);
+        return new CodeFacts(true, true, true, true, false, SenderUse.NAMES, true, doubt);
     }
 
     /**
@@ -59,9 +62,7 @@ public record CodeFacts(
      * @param inputs what processes start with: the same objects in all processes and runs
      */
     public static <P extends RoundProcess<?, ?>> CodeFacts of(Protocol<P> protocol, List<?> claims, List<?> inputs) {
-        Reach processes = new Reach(new Classes(protocol.type()));
-        begin(processes, protocol, inputs);
-        processes.finish();
+        Reach processes = ofProcesses(protocol, inputs);
         Reach everything = everything(protocol, claims, inputs);
         boolean anything = everything.uses().contains(Known.Use.ANYTHING);
         return new CodeFacts(
@@ -72,6 +73,7 @@ public record CodeFacts(
                 anything || everything.uses().contains(Known.Use.NUMBER_OF_PROCESS),
                 tellsApart(processes),
                 picks(everything) && !tellsApartOtherwise(everything) && !everything.tossesWhenGiven(),
+                senderUse(everything),
                 // the claims of a part look at states through a view, which hides what they have looked at
                 anything
                         || everything.changesByOthers()
@@ -147,6 +149,7 @@ public record CodeFacts(
                 namesProcesses,
                 tellsSendersApart,
                 onlyPicks,
+                senders,
                 claimsChange,
                 read.picks()
                         ? everything(protocol, claims, inputs).iteration().doubt()
@@ -156,10 +159,15 @@ public record CodeFacts(
 
     /** Whether a process may store a sum in a field. */
     public static <P extends RoundProcess<?, ?>> boolean increments(Protocol<P> protocol) {
+        return ofProcesses(protocol, List.of()).increments();
+    }
+
+    /** What {@code init} and the rounds use. */
+    static <P extends RoundProcess<?, ?>> Reach ofProcesses(Protocol<P> protocol, List<?> inputs) {
         Reach reach = new Reach(new Classes(protocol.type()));
-        begin(reach, protocol, List.of());
+        begin(reach, protocol, inputs);
         reach.finish();
-        return reach.increments();
+        return reach;
     }
 
     private static boolean isStateField(Class<?> process, String name) {
@@ -183,8 +191,17 @@ public record CodeFacts(
         return reach;
     }
 
-    private static <P extends RoundProcess<?, ?>> ProcessHost<P> process(Protocol<P> protocol) {
+    static <P extends RoundProcess<?, ?>> ProcessHost<P> process(Protocol<P> protocol) {
         return protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
+    }
+
+    private static SenderUse senderUse(Reach reach) {
+        if (reach.uses().contains(Known.Use.ANYTHING)
+                || reach.uses().contains(Known.Use.NUMBER_OF_PROCESS)
+                || reach.iteration().byHashCodes().isPresent()) {
+            return SenderUse.NAMES;
+        }
+        return reach.usesOwnOrder() || reach.tossesWhenGiven() ? SenderUse.ORDER : SenderUse.CHOICES;
     }
 
     private static boolean tellsApart(Reach reach) {

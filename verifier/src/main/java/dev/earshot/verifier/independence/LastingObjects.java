@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,8 @@ final class LastingObjects {
 
     private final Set<Object> copied = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private final Set<Signature> lambdas = new HashSet<>();
+
     LastingObjects(Reach reach) {
         this.reach = reach;
     }
@@ -70,6 +73,11 @@ final class LastingObjects {
         state = stateFields;
         SequencePart.of(it).all().forEach(part -> processes.add(part.in(it)));
         SequencePart.of(it).all().forEach(part -> of(part.in(it), "the process", Reach.Because.OF_PROCESS));
+    }
+
+    /** The methods that the lambdas among the objects stand for. */
+    Set<Signature> lambdas() {
+        return lambdas;
     }
 
     /** The value of a static field. */
@@ -186,6 +194,7 @@ final class LastingObjects {
             SerializedLambda form = (SerializedLambda) method.invoke(at.object());
             Signature code =
                     new Signature(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature());
+            lambdas.add(code);
             reach.invoke(code, because, at.where());
             for (int i = 0; i < form.getCapturedArgCount(); i++) {
                 open.add(new Open(form.getCapturedArg(i), "what " + at.where() + " captured", at.because()));

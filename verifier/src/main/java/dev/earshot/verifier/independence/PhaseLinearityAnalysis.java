@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,9 +43,23 @@ final class PhaseLinearityAnalysis {
     private final Map<Function, List<PhaseLinearForm>> functions = new HashMap<>();
     private final Map<Function, Integer> changes = new HashMap<>();
     private final Set<Function> counters = new HashSet<>();
+    /** The fields that are taken to hold timestamps only, whatever constants are stored in them. */
+    private final Set<Function> ordered;
+
     private final TermMemo<List<PhaseLinearForm>> known = new TermMemo<>();
 
     PhaseLinearityAnalysis(RoundSystem system, int n, Map<String, Integer> parameters, boolean fromAnyState) {
+        this(system, n, parameters, fromAnyState, Set.of());
+    }
+
+    /** The same where these fields hold timestamps only, except in the initial state that claims look back to. */
+    PhaseLinearityAnalysis(RoundSystem system, int n, Map<String, Integer> parameters, Set<Function> ordered) {
+        this(system, n, parameters, false, ordered);
+    }
+
+    private PhaseLinearityAnalysis(
+            RoundSystem system, int n, Map<String, Integer> parameters, boolean fromAnyState, Set<Function> ordered) {
+        this.ordered = ordered;
         this.system = system;
         this.n = n;
         functions.put(Function.N, List.of(PhaseLinearForm.between(n, n)));
@@ -58,6 +73,8 @@ final class PhaseLinearityAnalysis {
                 .forEach(update ->
                         setAlways(update.function(), fromAnyState ? List.of(PhaseLinearForm.ANY) : List.of()));
         operators().forEach(operator -> functions.put(operator.function(), List.of()));
+        ordered.forEach(field -> setAlways(field, List.of(PhaseLinearForm.timestamp(1))));
+        ordered.forEach(field -> functions.put(Tense.INITIAL.of(field), List.of(PhaseLinearForm.ANY)));
         system.initial().updates().forEach(this::findCounter);
         for (boolean grows = true; grows; known.clear()) {
             grows = false;
@@ -65,7 +82,7 @@ final class PhaseLinearityAnalysis {
                 grows |= widen(operator.function(), of(operator.key()).stream());
             }
             for (Layout.Update update : updates()) {
-                if (!counters.contains(update.function())) {
+                if (!counters.contains(update.function()) && !ordered.contains(update.function())) {
                     grows |=
                             widen(update.function(), of(update.value()).stream().map(PhaseLinearityAnalysis::stored));
                     setAlways(update.function(), of(update.function()));
@@ -102,6 +119,7 @@ final class PhaseLinearityAnalysis {
     private void findCounter(Layout.Update start) {
         Function field = start.function();
         if (field.result() != Sort.INT
+                || ordered.contains(field)
                 || Rewriting.functions(start.value()).stream()
                         .anyMatch(it -> it.role() == Role.STATE || it.role() == Role.INITIAL)
                 || of(start.value()).size() != 1) {
@@ -167,6 +185,14 @@ final class PhaseLinearityAnalysis {
     /** Whether no bound was found on what the code adds up in the field. */
     boolean mayGrow(Function field) {
         return changes.getOrDefault(field, 0) > WIDENING;
+    }
+
+    /** The fields for which no bound was found. */
+    Set<Function> growing() {
+        return updates().stream()
+                .map(Layout.Update::function)
+                .filter(this::mayGrow)
+                .collect(Collectors.toSet());
     }
 
     /** Whether a field counts the phases. */

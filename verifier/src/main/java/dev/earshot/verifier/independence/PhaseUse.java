@@ -41,6 +41,16 @@ final class PhaseUse {
     /** The limit on early and recent phases and on the period, each of which multiplies the states. */
     static final int MOST_PHASES = 64;
 
+    /** What the numbers are that the analysis takes for timestamps. */
+    enum Stamps {
+        /** Phases, beside constants that keep their values. */
+        PHASES,
+        /** Phases, and constants of {@code init} that are as good as phases before the first. */
+        RANKS,
+        /** Numbers that the code counts itself, by adding 1 to one of them; the phase only selects coordinators. */
+        BALLOTS
+    }
+
     /** Thrown where a phase is used in another way. */
     private static final class Obstacle extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -49,6 +59,10 @@ final class PhaseUse {
             super(what, null, false, false);
         }
     }
+
+    private final Stamps stamps;
+    /** No timestamp of a run is much larger. */
+    private final long horizon;
 
     private final RoundSystem system;
     private final PhaseLinearityAnalysis magnitudes;
@@ -67,6 +81,8 @@ final class PhaseUse {
     private int recent;
     private int ahead;
     private int period = 1;
+    /** For {@link Stamps#RANKS}: the constants that {@code init} stores. */
+    private PhaseLinearForm origins = PhaseLinearForm.between(0, -1);
 
     /**
      * An analysis for a group of n.
@@ -75,6 +91,7 @@ final class PhaseUse {
      * @param assignments where a round assigns a field
      */
     PhaseUse(
+            Stamps stamps,
             RoundSystem system,
             int n,
             PhaseLinearityAnalysis magnitudes,
@@ -84,8 +101,12 @@ final class PhaseUse {
         this.system = system;
         this.n = n;
         this.magnitudes = magnitudes;
-        this.certainty =
-                new IntervalAnalysis(magnitudes, Limits.ROUNDS / system.rounds().size());
+        this.stamps = stamps;
+        // the largest ballot grows by at most 1 in a round
+        this.horizon = stamps == Stamps.BALLOTS
+                ? Limits.ROUNDS
+                : Limits.ROUNDS / system.rounds().size();
+        this.certainty = new IntervalAnalysis(magnitudes, horizon);
         this.coordinators = coordinators;
         this.assignments = assignments;
         system.claims().stream().filter(claim -> names.contains(claim.name())).forEach(claims::add);
@@ -107,7 +128,7 @@ final class PhaseUse {
         try {
             system.rounds().forEach(this::check);
             place = () -> "init";
-            system.initial().updates().forEach(this::store);
+            system.initial().updates().forEach(stamps == Stamps.RANKS ? this::storeOrigin : this::store);
             claims.forEach(claim -> claim.at().forEach(at -> {
                 place = claim::where;
                 check(at.formula());
@@ -138,6 +159,9 @@ final class PhaseUse {
                 fields.put(f, layout);
             }
         }
+        if (stamps != Stamps.PHASES) {
+            return ordered(fields);
+        }
         boolean isPlain = early <= 0
                 && recent == 0
                 && ahead <= 1
@@ -152,6 +176,30 @@ final class PhaseUse {
         }
         return new TimestampAbstraction(
                 fields, scales, isPlain ? 0 : early, recent, isPlain ? 1 : ahead, period, isPlain);
+    }
+
+    private TimestampAbstraction ordered(Map<Integer, Layout> fields) {
+        require(Set.of(1L).containsAll(scales.values()) && !magnitudes.hasCounter(), "counts in other steps than 1");
+        if (stamps == Stamps.BALLOTS) {
+            return new TimestampAbstraction(fields, scales, early, 0, 0, 1, false);
+        }
+        require(
+                origins.least() >= -1 && origins.greatest() <= -recent && recent <= 1,
+                "starts with a timestamp that is not old");
+        return new TimestampAbstraction(fields, scales, (int) origins.least() - 1, recent, ahead, period, false);
+    }
+
+    private void storeOrigin(Layout.Update update) {
+        if (update.function().result() != Sort.INT || magnitudes.scale(update.function()) == 0) {
+            store(update);
+            return;
+        }
+        check(update.value());
+        scales.put(update.function(), magnitudes.scale(update.function()));
+        for (PhaseLinearForm value : magnitudes.of(update.value())) {
+            require(value.isPlain(), "starts with a phase");
+            origins = origins.spanning(value);
+        }
     }
 
     /** A search of all rounds would only end with its budget. */
@@ -237,7 +285,15 @@ final class PhaseUse {
         for (PhaseLinearForm value : values) {
             if (value.isPlain()) {
                 storesSentinel |= value.least() < 0 || value.greatest() > 0;
+                require(stamps != Stamps.BALLOTS || value.least() >= -MOST_PHASES, "stores a sentinel among ballots");
                 tellEarly(value, scale, "stores other numbers in a field that holds phases");
+            } else if (stamps == Stamps.BALLOTS) {
+                boolean isStep = value.phase() == 0
+                        && value.added() == 1
+                        && value.subtracted() == 0
+                        && value.least() >= 0
+                        && value.greatest() <= 1;
+                require(isStep, "stores a number that is neither a ballot nor the next one");
             } else if (!value.equals(PhaseLinearForm.timestamp(scale))) {
                 String what = "stores a number that is computed from a phase or a timestamp";
                 require(value.phase() == scale && !value.hasTimestamp(), what);
@@ -285,6 +341,7 @@ final class PhaseUse {
 
     /** The number matters modulo this.  */
     private void repeat(Term number, long modulus) {
+        require(stamps != Stamps.BALLOTS, "divides a ballot or the phase");
 
         for (PhaseLinearForm each : magnitudes.of(number)) {
             require(!each.hasTimestamp(), "divides a timestamp");
@@ -322,13 +379,20 @@ final class PhaseUse {
 
     private void tellSign(PhaseLinearForm form) {
         // as in a test for overflow, the offset may outweigh all that a run can reach
-        long phases = Limits.ROUNDS / system.rounds().size() + (form.hasTimestamp() ? 2L * MOST_PHASES : 0);
+        long phases = form.hasTimestamp()
+                ? horizon + 2L * MOST_PHASES
+                : Limits.ROUNDS / system.rounds().size();
         double reach = (double) phases
                 * Math.max(form.added() + Math.max(0, form.phase()), form.subtracted() + Math.max(0, -form.phase()));
         if (form.least() > reach || form.greatest() <= -reach) {
             return;
         }
         usesPhase = true;
+        if (stamps != Stamps.PHASES && !form.hasTimestamp() && form.least() > 0) {
+            // no phase is negative
+            return;
+        }
+        require(stamps != Stamps.BALLOTS || form.phase() == 0, "compares the phase");
         if (form.subtracted() != 0) {
             require(
                     form.added() == form.subtracted() && form.phase() == 0 && form.least() >= 0 && form.greatest() <= 1,
@@ -349,7 +413,10 @@ final class PhaseUse {
 
     /** Keeps the phases up to the offset apart, unless no run gets that far. */
     private void tellEarly(PhaseLinearForm threshold, long scale, String otherwise) {
-        if (threshold.least() / scale < Limits.ROUNDS / (double) system.rounds().size() + MOST_PHASES + 1) {
+        require(stamps != Stamps.RANKS, "tells a timestamp by its value");
+        if (stamps == Stamps.BALLOTS
+                || threshold.least() / scale
+                        < Limits.ROUNDS / (double) system.rounds().size() + MOST_PHASES + 1) {
             early = raised(early, Math.floor(threshold.greatest() / scale), otherwise);
         }
     }

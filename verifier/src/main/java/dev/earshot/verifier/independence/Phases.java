@@ -3,7 +3,10 @@ package dev.earshot.verifier.independence;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.AssignmentLocator;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.independence.PhaseUse.Stamps;
 import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,11 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
         }
     }
 
+    /** Analyses the integers of a relation. */
+    private interface Magnitudes {
+        PhaseLinearityAnalysis of(RoundSystem read);
+    }
+
     /** Nothing is known about their use. */
     public static final Phases NOT_SEEN = blocked("");
 
@@ -63,7 +71,69 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
      */
     public static Phases of(
             Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, Runnable checkpoint) {
-        return of(protocol, n, claims, false, checkpoint);
+        return of(
+                        protocol,
+                        n,
+                        claims,
+                        Stamps.PHASES,
+                        read -> new PhaseLinearityAnalysis(read, n, protocol.parameters(), false),
+                        checkpoint)
+                .orIfOnlyCoordinated(protocol);
+    }
+
+    /**
+     * A coarser abstraction than that of {@link #of}, in which the constants of {@code init} are old timestamps like any
+     * other; empty if code can tell them from those.
+     */
+    public static Optional<TimestampAbstraction> ranked(
+            Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, TimestampAbstraction clocks) {
+        Phases found = of(
+                protocol,
+                n,
+                claims,
+                Stamps.RANKS,
+                read -> new PhaseLinearityAnalysis(
+                        read, n, protocol.parameters(), clocks.scales().keySet()),
+                () -> {});
+        return Optional.of(found.clocks())
+                .filter(ranks -> found.kind() == Kind.CLOCKS
+                        && !ranks.fields().isEmpty()
+                        && ranks.scales().equals(clocks.scales()));
+    }
+
+    /**
+     * The use of ballots: numbers that grow without a bound, and that code only copies, compares with each other or with
+     * small constants, and stores plus 1. They stand in {@link #clocks}. Empty if there are none, if they are used in
+     * another way, or if the phase does more than select coordinators.
+     */
+    public static Optional<Phases> ofBallots(
+            Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, Runnable checkpoint) {
+        Set<Function> growing = TranslationCache.of(protocol, checkpoint)
+                .system()
+                .map(read -> DeepStack.call(
+                        () -> new PhaseLinearityAnalysis(read, n, protocol.parameters(), false).growing()))
+                .orElse(Set.of());
+        if (growing.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(of(
+                        protocol,
+                        n,
+                        claims,
+                        Stamps.BALLOTS,
+                        read -> new PhaseLinearityAnalysis(read, n, protocol.parameters(), growing),
+                        checkpoint))
+                .filter(found -> found.kind() == Kind.CLOCKS);
+    }
+
+    /** Where the relation shows nothing, the instructions may show that each phase goes straight into {@code rotating}. */
+    private Phases orIfOnlyCoordinated(Protocol<? extends RoundProcess<?, ?>> protocol) {
+        return kind == Kind.ANYTHING && PhaseCalls.onlySelectCoordinators(protocol) ? unused(Numbering.BY_PHASE) : this;
+    }
+
+    /** Phases that only select coordinators, in this way. */
+    public static Phases unused(Numbering coordinators) {
+        return new Phases(Kind.NOTHING, NOT_SEEN.clocks(), coordinators, "");
     }
 
     /** The same for runs from an edited state, whose fields may hold numbers that the code never stores. */
@@ -71,14 +141,23 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
             Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, Runnable checkpoint) {
         Phases ofRuns = of(protocol, n, claims, checkpoint);
         // with any other kind, such runs keep their true phase
-        return ofRuns.kind() == Kind.NOTHING ? of(protocol, n, claims, true, checkpoint) : ofRuns;
+        return ofRuns.kind() == Kind.NOTHING
+                ? of(
+                        protocol,
+                        n,
+                        claims,
+                        Stamps.PHASES,
+                        read -> new PhaseLinearityAnalysis(read, n, protocol.parameters(), true),
+                        checkpoint)
+                : ofRuns;
     }
 
     private static Phases of(
             Protocol<? extends RoundProcess<?, ?>> protocol,
             int n,
             Set<String> claims,
-            boolean fromAnyState,
+            Stamps stamps,
+            Magnitudes magnitudes,
             Runnable checkpoint) {
         if (protocol.roundOrder().opening() > 0) {
             return blocked("the algorithm has opening rounds");
@@ -94,9 +173,10 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
         Reach output = CodeFacts.ofOutput(protocol);
         Numbering ofOutput = output.uses().contains(Known.Use.COORDINATOR) ? Numbering.CONSTANT : Numbering.UNUSED;
         Phases phases = DeepStack.call(() -> new PhaseUse(
+                        stamps,
                         read.system().get(),
                         n,
-                        new PhaseLinearityAnalysis(read.system().get(), n, protocol.parameters(), fromAnyState),
+                        magnitudes.of(read.system().get()),
                         claims,
                         ofOutput,
                         (round, field) -> AssignmentLocator.in(protocol.rounds().get(round.index()), field)

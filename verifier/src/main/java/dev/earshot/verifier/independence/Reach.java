@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -66,6 +67,7 @@ final class Reach {
     private int begun;
     private boolean increments;
     private String mutatingClaim;
+    private final Set<Class<?>> model = new HashSet<>();
 
     Reach(Classes classes) {
         this.classes = classes;
@@ -93,6 +95,26 @@ final class Reach {
     /** The names of the fields of objects that are read. */
     Set<String> fieldsRead() {
         return fieldsRead;
+    }
+
+    /** The classes of the author that the code mentions. */
+    List<Class<?>> classes() {
+        return classes.types();
+    }
+
+    /** The outermost classes of the model whose methods or objects the code uses. Their code is not followed. */
+    Set<Class<?>> model() {
+        return model;
+    }
+
+    /** The methods that could run. */
+    List<Method> methods() {
+        return seen.stream().map(Open::method).distinct().toList();
+    }
+
+    /** Whether the call is of a method that {@link RoundProcess} declares. */
+    boolean isOfProcess(Signature method) {
+        return classes.declaring(method) == RoundProcess.class;
     }
 
     /** Whether a sum is stored in a field. */
@@ -174,6 +196,9 @@ final class Reach {
 
     /** Objects of the class exist. */
     void use(Class<?> type) {
+        if (classes.isOfModel(type)) {
+            model.add(type.getNestHost());
+        }
         if (classes.isOfAuthor(type) && !type.isHidden()) {
             ClassCode code = classes.add(type);
             if (code == null) {
@@ -388,6 +413,7 @@ final class Reach {
         if (declaring == null) {
             anything(where + " calls " + text(method) + ", which cannot be found");
         } else if (classes.isOfModel(declaring)) {
+            model.add(declaring.getNestHost());
             use(Known.ofModel(declaring, method.name(), method.descriptor()), method, because, where);
         } else if (!classes.isOfAuthor(declaring)) {
             String owner = declaring.getName().replace('.', '/');

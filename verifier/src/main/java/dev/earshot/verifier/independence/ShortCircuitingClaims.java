@@ -33,7 +33,7 @@ final class ShortCircuitingClaims {
                         .filter(IterationOrderAnalysis::isInClaim);
     }
 
-    private static <P extends RoundProcess<?, ?>> List<Object> code(Protocol<P> protocol, Set<String> names) {
+    static <P extends RoundProcess<?, ?>> List<Object> code(Protocol<P> protocol, Set<String> names) {
         List<Object> code = new ArrayList<>();
         for (Claim<P> claim : protocol.spec().claims()) {
             if (names.contains(claim.name())) {

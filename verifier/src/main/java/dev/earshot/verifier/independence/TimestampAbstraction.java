@@ -40,10 +40,14 @@ public record TimestampAbstraction(
 
     /** The first of the phases that stand for all the others. It leaves room for as many ranks as there are timestamps. */
     public int canonical(int n) {
-        double cells = scales.keySet().stream()
+        return Math.max(firstMerged(), early + recent + cells(n));
+    }
+
+    /** The number of timestamps that a group of n holds. */
+    public int cells(int n) {
+        return (int) scales.keySet().stream()
                 .mapToDouble(function -> Math.pow(n, function.parameters().size()))
                 .sum();
-        return Math.max(firstMerged(), early + recent + (int) cells);
     }
 
     /** The indices of the fields, ascending. */
@@ -72,7 +76,8 @@ public record TimestampAbstraction(
             return moved(
                     value,
                     choice.cases().stream()
-                            .filter(each -> each.type().isInstance(value))
+                            // by name, since the value may be of a copy of the class
+                            .filter(each -> isInstance(each.type().getName(), value.getClass()))
                             .findFirst()
                             .orElseThrow()
                             .layout(),
@@ -91,6 +96,10 @@ public record TimestampAbstraction(
             }
         }
         return made;
+    }
+
+    private static boolean isInstance(String type, @Nullable Class<?> actual) {
+        return actual != null && (actual.getName().equals(type) || isInstance(type, actual.getSuperclass()));
     }
 
     private static Layout part(Layout whole, int index) {

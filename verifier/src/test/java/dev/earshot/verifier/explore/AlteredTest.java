@@ -30,6 +30,7 @@ import dev.earshot.verifier.explore.question.Fairness;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.SenderUse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -232,7 +233,8 @@ class AlteredTest {
             spec.assume(ValueFaults.onlyFirstLie(p -> 1));
             spec.property("one at most", g -> g.count(p -> p.hasLied) <= 1);
         });
-        CodeFacts namingNobody = new CodeFacts(false, true, false, true, false, false, Optional.empty());
+        CodeFacts namingNobody =
+                new CodeFacts(false, true, false, true, false, SenderUse.NAMES, false, Optional.empty());
         Searches<SelfDeceiving> mutant =
                 new Searches<>(Setup.of(protocol, ExplorationOptions.of(3)), namingNobody, true);
         Searches.Done<SelfDeceiving> done = mutant.run();

@@ -38,10 +38,15 @@ class ClocksTest {
 
         assertThat(exploration).isInstanceOf(Exploration.Holds.class);
         assertThat(exploration.strength()).isEqualTo("EXPLORED n=3 values=2");
-        assertThat(exploration.summary().tally().states()).isEqualTo(21_156);
+        assertThat(exploration.summary().tally().states()).isEqualTo(12_024);
         assertThat(exploration.summary().notes())
-                .contains("phases are reduced to their order, also in [ts]; random runs of 14 phases"
-                        + " and a later copy of every state showed no difference");
+                .contains(
+                        "phases are reduced to their order, also in [ts]; random runs of 14 phases"
+                                + " and a later copy of a sample of the states (each with a new local situation, and 1 in 64 of the others) showed no difference");
+        Exploration thorough = Sketch.explored(lastVoting, ExplorationOptions.of(3));
+        assertThat(thorough.summary().tally().states()).isEqualTo(12_024);
+        assertThat(thorough.summary().notes())
+                .anyMatch(note -> note.endsWith("a later copy of every state showed no difference"));
     }
 
     @Tag("medium")
@@ -94,7 +99,7 @@ class ClocksTest {
         List<int[]> initial = new ArrayList<>();
         InitialStates.each(plan, LocalStep.of(plan), state -> initial.add(state.clone()));
         TimestampAbstraction clocks = Phases.of(protocol, 1, Set.of(), () -> {}).clocks();
-        return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial);
+        return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial, Long.MAX_VALUE);
     }
 
     private static List<Object> seen(SearchSpace<?> plan, int[] state) {

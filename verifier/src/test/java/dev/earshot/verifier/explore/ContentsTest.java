@@ -17,6 +17,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.SenderUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,7 +65,7 @@ class ContentsTest {
     @ParameterizedTest
     @MethodSource("spaces")
     <P extends RoundProcess<?, ?>> void nothing_but_time_changes(Protocol<P> protocol, ExplorationOptions options) {
-        CodeFacts telling = new CodeFacts(false, true, true, true, false, true, Optional.empty());
+        CodeFacts telling = new CodeFacts(false, true, true, true, false, SenderUse.NAMES, true, Optional.empty());
         Searches.Done<P> bySender = new Searches<>(Setup.of(protocol, options), telling, true).run();
 
         Searches.Done<P> byContents = new Searches<>(Setup.of(protocol, options)).run();

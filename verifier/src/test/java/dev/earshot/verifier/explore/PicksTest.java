@@ -18,6 +18,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.SenderUse;
 import java.io.Serializable;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -366,7 +367,8 @@ class PicksTest {
     @Test
     void the_reference_catches_a_criterion_that_overlooks_picks() {
         Protocol<First> protocol = protocol(First::new).getPayload();
-        CodeFacts generous = new CodeFacts(false, false, false, false, false, false, Optional.empty());
+        CodeFacts generous =
+                new CodeFacts(false, false, false, false, false, SenderUse.CHOICES, false, Optional.empty());
 
         Searches.Done<First> done = new Searches<>(Setup.of(protocol, three()), generous, true).run();
 

@@ -171,7 +171,7 @@ class TimestampsTest {
                 .plain();
         List<int[]> initial = new ArrayList<>();
         InitialStates.each(plan, LocalStep.of(plan), state -> initial.add(state.clone()));
-        return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial);
+        return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial, Long.MAX_VALUE);
     }
 
     @Test

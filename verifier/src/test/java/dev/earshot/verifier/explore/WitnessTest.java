@@ -26,6 +26,8 @@ class WitnessTest {
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.explore..",
                     "dev.earshot.verifier.independence",
+                    // it inserts probes into class files, and translates nothing
+                    "dev.earshot.verifier.bytecode.tracing",
                     "dev.earshot.verifier.graph",
                     "dev.earshot.verifier.diagnosis",
                     "dev.earshot.specs..",

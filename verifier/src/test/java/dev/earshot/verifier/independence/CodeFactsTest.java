@@ -98,11 +98,12 @@ class CodeFactsTest {
     @Test
     void what_processes_ask_for_is_what_they_can_depend_on() {
         assertThat(facts(Doubted.AsksForContents::new))
-                .isEqualTo(new CodeFacts(false, false, false, false, false, false, Optional.empty()));
+                .isEqualTo(
+                        new CodeFacts(false, false, false, false, false, SenderUse.CHOICES, false, Optional.empty()));
         assertThat(facts(Doubted.AsksPhase::new).readsRoundNumber()).isTrue();
         assertThat(facts(Doubted.AsksPhaseInAdd::new).readsRoundNumber()).isTrue();
         assertThat(facts(Doubted.AsksWhoItIs::new))
-                .isEqualTo(new CodeFacts(false, true, false, true, false, false, Optional.empty()));
+                .isEqualTo(new CodeFacts(false, true, false, true, false, SenderUse.CHOICES, false, Optional.empty()));
         assertThat(facts(Doubted.AsksItsNumber::new).namesProcesses()).isTrue();
     }
 

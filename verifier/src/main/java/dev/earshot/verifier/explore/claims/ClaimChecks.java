@@ -44,6 +44,9 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
     private final int[] renamed;
     private final int[] renamedTo;
     private final ValueSymmetry<P> values;
+    /** By claim, the same; null for a claim that cannot tell. */
+    private final List<ValueSymmetry<P>> trials = new ArrayList<>();
+
     private final boolean repeats;
     private final Outputs<P> outputs;
 
@@ -70,6 +73,10 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         this.outputs = new Outputs<>(plan, values);
         for (int i = 0; i < setup.claims().size(); i++) {
             (setup.claims().get(i).kind() == Claim.Kind.STEP ? onSteps : onStates).add(i);
+            Object code = setup.claims().get(i) instanceof Claim.OfState<P> state
+                    ? state.claim()
+                    : ((Claim.OfPair<P>) setup.claims().get(i)).claim();
+            trials.add(plan.permutesNames() && !plan.conditions().of(code).numbers() ? null : values);
             pieces.add(new StepPieces<>(layout, before, now, plan.remembersClaims()));
         }
     }
@@ -121,7 +128,7 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
             if (holds == (setup.claims().get(i).kind() == Claim.Kind.REACHABLE)) {
                 findings.found(i, depth);
             }
-            for (int k = 0; values != null && k < values.size(); k++) {
+            for (int k = 0; trials.get(i) != null && k < values.size(); k++) {
                 values.permute(state, k, renamed);
                 if (holds != holdsIfDefined(i, renamed)) {
                     throw unlikeValues(i);
@@ -251,8 +258,8 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         int renamings = 0;
         for (int i : onSteps) {
             boolean tried = symmetry != null && symmetry.triesClaims();
-            boolean known = pieces.get(i).knowsTrue(from, to, values == null ? changed : 0, tried);
-            if (known && values == null || !tried && findings.depth(i) <= depth) {
+            boolean known = pieces.get(i).knowsTrue(from, to, trials.get(i) == null ? changed : 0, tried);
+            if (known && trials.get(i) == null || !tried && findings.depth(i) <= depth) {
                 continue;
             }
             boolean holds = known || holdsIfDefined(i, from, to, expander);
@@ -287,13 +294,14 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
     private boolean knowsStep(StepPieces<P> claim, int round, int p, int left, int right, boolean tried) {
         boolean known = claim.knowsTrueOf(p, round, left, right, tried);
         for (int k = 0; known && values != null && k < values.size(); k++) {
-            known = claim.knowsTrueOf(p, round, values.local(k, left), values.local(k, right), tried);
+            known = claim.knowsTrueOf(
+                    values.process(k, p), round, values.local(k, left), values.local(k, right), tried);
         }
         return known;
     }
 
     private void tryValues(int claim, int[] from, int[] to, Expander<P> expander, boolean expected) {
-        for (int k = 0; values != null && k < values.size(); k++) {
+        for (int k = 0; trials.get(claim) != null && k < values.size(); k++) {
             values.permute(from, k, renamed);
             values.permute(to, k, renamedTo);
             boolean known = pieces.get(claim).knowsTrue(renamed, renamedTo, 0, false);
@@ -349,12 +357,13 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         if (shift == 0) {
             remembered.start(from, to);
         }
+        int questions = pool.coordinatorQuestions();
         Heartbeat.beat();
         try {
             boolean holds = it.claim().holds(before, now);
             checkAsked();
             if (shift == 0) {
-                remembered.end(holds);
+                remembered.end(holds, questions != pool.coordinatorQuestions());
             }
             if (repeats && it.claim().holds(before, now) != holds) {
                 throw doesNotRepeat(it.name());

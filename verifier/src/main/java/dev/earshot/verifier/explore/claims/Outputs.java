@@ -15,6 +15,7 @@ import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.RoundNumbers;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
+import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.ValueSymmetry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ final class Outputs<P extends RoundProcess<?, ?>> {
     private static final byte DEFINED = 1;
     private static final byte THROWS = 2;
 
+    private final SearchSpace<P> plan;
     private final Protocol<P> protocol;
     private final int n;
     private final StateLayout layout;
@@ -37,6 +39,9 @@ final class Outputs<P extends RoundProcess<?, ?>> {
     private final LocalStates locals;
     private final int[] shifts;
     private final boolean named;
+    /** Whether it only matters if a process is the coordinator. */
+    private final boolean isRelative;
+
     private final boolean symmetric;
     private final boolean repeats;
     private final boolean everyChoice;
@@ -54,13 +59,16 @@ final class Outputs<P extends RoundProcess<?, ?>> {
 
     /** @param values how values are permuted, to try whether they are alike, or null */
     Outputs(SearchSpace<P> plan, ValueSymmetry<P> values) {
+        this.plan = plan;
         this.protocol = plan.setup().protocol();
         this.n = plan.setup().n();
         this.layout = plan.layout();
         this.rounds = plan.rounds();
         this.locals = plan.locals();
         this.shifts = plan.shifts();
-        this.named = plan.triesNames();
+        // no mailbox is at hand, so the order of senders does not matter
+        this.named = plan.triesNames() && !plan.triesOrders();
+        this.isRelative = plan.triesOrders();
         this.symmetric = plan.symmetric();
         this.repeats = plan.doubt().isPresent();
         this.choices = plan.kept().several().isPresent()
@@ -84,7 +92,11 @@ final class Outputs<P extends RoundProcess<?, ?>> {
         int coordinator = everyChoice ? layout.coordinatorOf(state) : -1;
         boolean defined = true;
         for (int p = 0; p < n; p++) {
-            defined &= isDefined(state[StateLayout.ROUND], coordinator, named ? p : 0, state[layout.locals() + p]);
+            defined &= isDefined(
+                    state[StateLayout.ROUND],
+                    isRelative ? LocalStep.relative(coordinator, p) : coordinator,
+                    named ? p : 0,
+                    state[layout.locals() + p]);
         }
         return defined;
     }
@@ -119,7 +131,7 @@ final class Outputs<P extends RoundProcess<?, ?>> {
             }
         }
         for (int k = 0; values != null && k < values.size(); k++) {
-            if (defined != run(round, coordinator, p, values.local(k, local))) {
+            if (defined != run(round, values.process(k, coordinator), values.process(k, p), values.local(k, local))) {
                 throw Refinement.valuesApart("output()");
             }
         }
@@ -142,8 +154,7 @@ final class Outputs<P extends RoundProcess<?, ?>> {
 
     private boolean run(int round, int coordinator, int p, int local) {
         ProcessHost<P> host = hosts.get(p);
-        protocol.fields().restore(host.process(), locals.values(local));
-        host.moveTo(round);
+        plan.place(host, round, local);
         chosen.set(rounds.phase(round), coordinator, -1);
         boolean defined;
         try {

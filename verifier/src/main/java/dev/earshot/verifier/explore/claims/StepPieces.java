@@ -1,9 +1,11 @@
 package dev.earshot.verifier.explore.claims;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.explore.state.Memory;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.GlobalView;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Caches the per-process results of a step claim.
@@ -15,14 +17,14 @@ import java.util.Arrays;
  * @param <P> the process
  */
 final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Observer<P> {
-    private static final int MOST_STATES = 512;
+    private static final int MOST_STATES = 1 << 13;
 
     private final int n;
     private final StateLayout layout;
     private final GlobalView<P> before;
     private final GlobalView<P> after;
     /** By round, process, and local state before: by local state after, whether the condition is known to be true. */
-    private boolean[][][][] known = new boolean[16][][][];
+    private BitSet[][][] known = new BitSet[16][][];
 
     /** Of the step asked about last, the condition is known to be true of the processes before this one. */
     private int knownUpTo;
@@ -46,7 +48,7 @@ final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Obser
         this.n = layout.n();
         this.before = before;
         this.after = after;
-        this.usable = remembers && layout.coordinator() < 0 && layout.alive() < 0;
+        this.usable = remembers && layout.alive() < 0;
     }
 
     /**
@@ -61,7 +63,7 @@ final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Obser
         if (!usable || !seenTrue) {
             return false;
         }
-        boolean[][][] ofRound = ofRound(from[StateLayout.ROUND]);
+        BitSet[][] ofRound = ofRound(from[StateLayout.ROUND]);
         for (int p = start; p < n; p++) {
             int left = from[layout.locals() + p];
             int right = to[layout.locals() + p];
@@ -85,7 +87,7 @@ final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Obser
         if (!usable || !seenTrue) {
             return false;
         }
-        boolean[][][] ofRound = ofRound(number);
+        BitSet[][] ofRound = ofRound(number);
         for (int name = underAllNames ? 0 : p; name <= (underAllNames ? n - 1 : p); name++) {
             if (!knowsTrue(ofRound[name], left, right)) {
                 return false;
@@ -94,17 +96,16 @@ final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Obser
         return true;
     }
 
-    private static boolean knowsTrue(boolean[][] ofProcess, int left, int right) {
-        return left < MOST_STATES && right < MOST_STATES && ofProcess[left] != null && ofProcess[left][right];
+    private static boolean knowsTrue(BitSet[] ofProcess, int left, int right) {
+        return left < ofProcess.length && ofProcess[left] != null && ofProcess[left].get(right);
     }
 
-    private boolean[][][] ofRound(int number) {
+    private BitSet[][] ofRound(int number) {
         if (number >= known.length) {
             known = Arrays.copyOf(known, Math.max(number + 1, 2 * known.length));
         }
         if (known[number] == null) {
-            known[number] = new boolean[n][MOST_STATES][];
-            bytes += (long) n * MOST_STATES * Integer.BYTES;
+            known[number] = new BitSet[n][0];
         }
         return known[number];
     }
@@ -128,12 +129,16 @@ final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Obser
         }
     }
 
-    /** The claim has been run. */
-    void end(boolean holds) {
+    /**
+     * The claim has been run.
+     *
+     * @param askedForCoordinator whether it did so, which the cache does not tell apart
+     */
+    void end(boolean holds, boolean askedForCoordinator) {
         if (usable) {
             before.observer = null;
             after.observer = null;
-            usable = local && questions == 1 && holds == answer;
+            usable = local && !askedForCoordinator && questions == 1 && holds == answer;
             seenTrue |= usable && holds;
         }
     }
@@ -164,12 +169,16 @@ final class StepPieces<P extends RoundProcess<?, ?>> implements GlobalView.Obser
         int left = from[layout.locals() + p];
         int right = to[layout.locals() + p];
         if (left < MOST_STATES && right < MOST_STATES) {
-            boolean[][] ofProcess = ofRound(round)[p];
-            if (ofProcess[left] == null) {
-                ofProcess[left] = new boolean[MOST_STATES];
-                bytes += MOST_STATES;
+            BitSet[][] ofRound = ofRound(round);
+            if (left >= ofRound[p].length) {
+                bytes += (2L * left + 1 - ofRound[p].length) * Integer.BYTES;
+                ofRound[p] = Arrays.copyOf(ofRound[p], 2 * left + 1);
             }
-            ofProcess[left][right] = true;
+            if (ofRound[p][left] == null) {
+                ofRound[p][left] = new BitSet();
+                bytes += 2L * Memory.OF_ARRAY + right / Byte.SIZE;
+            }
+            ofRound[p][left].set(right);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.LocalMoves;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.step.Moves;
+import dev.earshot.verifier.explore.symmetry.BallotRanks;
 import dev.earshot.verifier.explore.symmetry.Symmetry;
 import java.util.Arrays;
 import java.util.List;
@@ -64,6 +65,9 @@ public final class Expander<P extends RoundProcess<?, ?>> {
     private final LocalStep<P> step;
     private final LocalMoves<P> locals;
     private final Symmetry<P> symmetry;
+    /** Null unless ballots are reduced to their order. */
+    private final BallotRanks ballots;
+
     private final KernelLayers kernels;
     private final UniformContents uniform;
 
@@ -113,6 +117,7 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         this.hasCommonCoin = plan.kept().why().containsKey(Refinement.What.COMMON_COIN);
         this.locals = new LocalMoves<>(plan.setup(), step, symmetry);
         this.symmetry = symmetry;
+        this.ballots = plan.ballots() == null ? null : new BallotRanks(plan);
         this.kernels = new KernelLayers(n, plan.deadline());
         this.uniform = new UniformContents(n);
         this.sent = new int[n][];
@@ -363,7 +368,11 @@ public final class Expander<P extends RoundProcess<?, ?>> {
                 successor[layout.coordinator()] = nextCoordinators[c];
                 changed = 0;
             }
-            sink.next(successor, changed);
+            if (ballots == null) {
+                sink.next(successor, changed);
+            } else {
+                ballots.eachVariant(state, successor, variant -> sink.next(variant, 0));
+            }
             changed = layout.width();
         }
     }

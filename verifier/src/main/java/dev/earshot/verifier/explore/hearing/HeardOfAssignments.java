@@ -22,9 +22,11 @@ import dev.earshot.verifier.explore.step.GlobalView;
 import dev.earshot.verifier.explore.step.Pool;
 import dev.earshot.verifier.explore.symmetry.ValueSymmetry;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.ConditionFacts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,8 +45,13 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
     private static final int MOST_RUNS = 20_000_000;
 
     private static final int RUNS_UNTIL_CHECKED = 4096;
+    /** So many listings cost about as much as the analysis that may spare the others. */
+    private static final int LISTINGS_BEFORE_ANALYSIS = 200;
 
     private record Known<P>(Assumption<P> condition, int alive, OptionalInt number) {}
+
+    /** All that a condition can see of a state if it reads no field. */
+    private record Context(int round, int coordinator, int alive) {}
 
     private final int n;
     private final StateLayout layout;
@@ -60,6 +67,12 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
     /** The products of conditions that look at the processes alive at most. */
     private final Map<Known<P>, List<Product>> fixed = new HashMap<>();
 
+    /** The products of conditions that read no field. */
+    private final Map<Assumption<P>, Map<Context, List<Product>>> byContext = new IdentityHashMap<>();
+    /** Null where conditions may have side effects. */
+    private final ConditionFacts facts;
+
+    private int listings;
     private final List<Product> everything;
     private final Protocol<P> protocol;
     /** By condition, whether it looks at heard-of sets, at who is alive, and at constants of the algorithm only. */
@@ -76,7 +89,8 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
         this.conditions = conditions;
         this.protocol = plan.setup().protocol();
         this.lazy = new LazyHearing(n);
-        this.values = ValueSymmetry.of(plan, plan.layout());
+        this.facts = plan.remembersClaims() ? plan.conditions() : null;
+        this.values = plan.permutesValues() ? ValueSymmetry.of(plan, plan.layout()) : null;
         this.everything = List.of(
                 protocol.isAltered() ? Product.trusting(new MaskSet[n], 0) : new Product(new MaskSet[n], false));
         for (Assumption<P> condition : conditions) {
@@ -85,6 +99,10 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
                         + " asks which messages arrived as they were sent, and no assumption says how messages may be"
                         + " altered: assume a predicate of ValueFaults");
             }
+        }
+        if (plan.permutesNames()
+                && !conditions.stream().allMatch(it -> isSettled(it) || isNameless(it, plan.conditions()))) {
+            throw Refinement.valuesApart("an assumption or a condition of good phases");
         }
         if (!conditions.isEmpty() && n > MaskSet.LARGEST_N) {
             throw new BeyondLimits("n = " + n + " with an assumption; at most " + MaskSet.LARGEST_N + " processes");
@@ -156,6 +174,11 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
     private boolean isSettled(Assumption<P> condition) {
         return settled.computeIfAbsent(
                 condition, it -> form(it).dependsOn() != HeardOfForm.DependsOn.POSITIONS && ignoresFields(it));
+    }
+
+    private boolean isNameless(Assumption<P> condition, ConditionFacts reads) {
+        return form(condition).dependsOn() != HeardOfForm.DependsOn.POSITIONS
+                && !reads.of(condition.claim()).numbers();
     }
 
     /** Whether states that differ only in the fields of processes allow the same assignments. */
@@ -270,8 +293,22 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Lists what the condition accepts by running it. */
+    /** Lists what the condition accepts; once for all states that it cannot tell apart. */
     private List<Product> listed(Assumption<P> condition, int[] state) {
+        if (facts == null
+                || listings < LISTINGS_BEFORE_ANALYSIS
+                || !facts.of(condition.claim()).fields().isEmpty()) {
+            listings = Math.min(listings + 1, LISTINGS_BEFORE_ANALYSIS);
+            return listedByRunning(condition, state);
+        }
+        return byContext
+                .computeIfAbsent(condition, it -> new HashMap<>())
+                .computeIfAbsent(
+                        new Context(state[StateLayout.ROUND], layout.coordinatorOf(state), layout.aliveOf(state)),
+                        it -> listedByRunning(condition, state));
+    }
+
+    private List<Product> listedByRunning(Assumption<P> condition, int[] state) {
         fill(state);
         before.lazily = lazy;
         before.hearing = GlobalView.Hearing.LAZY;

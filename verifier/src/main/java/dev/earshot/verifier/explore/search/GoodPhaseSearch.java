@@ -15,6 +15,7 @@ import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.state.VectorTable;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.Canonical;
+import dev.earshot.verifier.explore.symmetry.SharedDecision;
 import dev.earshot.verifier.explore.symmetry.Symmetry;
 import dev.earshot.verifier.explore.symmetry.ValueSymmetry;
 import java.util.ArrayList;
@@ -52,6 +53,9 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
     private final Canonical<P> representative;
     private final ValueSymmetry<P> values;
     private final ClaimChecks<P> checks;
+    /** Where the search kept only the decided value; else null. */
+    private final SharedDecision decision;
+
     private final int width;
     /** Shared with the other threads. */
     private final AtomicBoolean threw;
@@ -62,9 +66,10 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
         this(plan, new AtomicBoolean());
     }
 
-    private GoodPhaseSearch(SearchSpace<P> plan, AtomicBoolean threw) {
+    private GoodPhaseSearch(SearchSpace<P> searched, AtomicBoolean threw) {
         this.threw = threw;
-        this.plan = plan;
+        this.decision = searched.decision() < 0 ? null : new SharedDecision(searched);
+        this.plan = searched.withDecision(-1);
         LocalStep<P> step = LocalStep.of(plan);
         this.symmetry = plan.symmetric() ? new Symmetry<>(plan, plan.layout(), step) : null;
         this.representative = new Canonical<>(plan, symmetry);
@@ -91,7 +96,7 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
             VectorTable starts = new VectorTable(width);
             search.eachState(state -> {
                 if (starts(phases, state)) {
-                    starts.add(state);
+                    starts.add(decision == null ? state : undecided(state));
                 }
             });
             VectorTable states = starts;
@@ -99,11 +104,21 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
             for (int link = 0; link < phases.links().size(); link++) {
                 VectorTable next = new VectorTable(width);
                 boolean holds = follow(phases, link, states, next, crew);
+                if (!holds && decision != null) {
+                    throw Refinement.decisionsApart("\"" + phases.name() + "\" may need earlier decisions");
+                }
                 found.add(new Found<>(phases, link, holds, next.size() > 0, threw.get()));
                 states = next;
             }
         }
         return found;
+    }
+
+    private int[] undecided(int[] state) {
+        int[] erased = state.clone();
+        decision.erase(erased);
+        representative.make(erased, new int[plan.setup().n()]);
+        return erased;
     }
 
     /** Whether good phases can start in the state. */

@@ -9,9 +9,11 @@ import dev.earshot.verifier.explore.state.CoordinatorTable;
 import dev.earshot.verifier.explore.state.CoordinatorTable.Keeping;
 import dev.earshot.verifier.explore.state.Kept;
 import dev.earshot.verifier.explore.state.Refinement;
+import dev.earshot.verifier.explore.symmetry.BallotRanks;
 import dev.earshot.verifier.independence.CodeFacts;
 import dev.earshot.verifier.independence.Phases;
 import dev.earshot.verifier.independence.Phases.Numbering;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -101,6 +103,34 @@ final class Refiner {
         return counts
                 ? and(nothing, new Refinement(Refinement.What.ROUND_NUMBER, "a field counts the phases"))
                 : first(nothing);
+    }
+
+    /** The abstraction of timestamps in which the constants of {@code init} have ranks too, if code allows that. */
+    Optional<TimestampAbstraction> ranked() {
+        return Phases.ranked(protocol, setup.n(), names, phases().clocks());
+    }
+
+    /**
+     * The fields that hold ballots of which only the order matters, if there are such. From then on, and until {@link
+     * #dropBallots}, phases are known to select coordinators only.
+     */
+    Optional<TimestampAbstraction> useBallots() {
+        boolean isRead = seesPhases && (code.readsRoundNumber() || CodeFacts.increments(protocol));
+        // a field that counts the phases is reduced as a clock, which is exact
+        if (!isRead
+                || phases().kind() == Phases.Kind.CLOCKS
+                        && !phases().clocks().fields().isEmpty()
+                || cutShort.isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Phases> found = Phases.ofBallots(protocol, setup.n(), names, () -> {})
+                .filter(it -> it.clocks().cells(setup.n()) <= BallotRanks.MOST_BALLOTS);
+        found.ifPresent(it -> phases = Phases.unused(it.coordinators()));
+        return found.map(Phases::clocks);
+    }
+
+    void dropBallots() {
+        phases = null;
     }
 
     /** What is kept when this was asked for, too. */

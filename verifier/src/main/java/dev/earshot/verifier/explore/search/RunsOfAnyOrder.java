@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Transfers the results of a search with arbitrary sender order to real runs, where senders are ordered by name. Claims
- * that hold in any order hold of runs. Reachability must be confirmed on real runs, which are searched to the same
+ * Transfers the results of a search with arbitrary sender order, or with only the order of ballots, to real runs.
+ * Claims that hold of all its states hold of runs. Reachability must be confirmed on real runs, which are searched to the same
  * depth.
  *
  * @param <P> the process
@@ -32,12 +32,15 @@ final class RunsOfAnyOrder<P extends RoundProcess<?, ?>> {
         this.goodPhases = goodPhases;
         for (GoodPhaseSearch.Found<P> found : goodPhases) {
             if (!found.holds()) {
-                throw falseInSomeOrder(found.name());
+                throw falseBeyondRuns(plan, found.name());
             }
         }
     }
 
-    static Refinement falseInSomeOrder(String claim) {
+    static Refinement falseBeyondRuns(SearchSpace<?> plan, String claim) {
+        if (plan.ballots() != null) {
+            return new Refinement(Refinement.What.BALLOTS, "their order alone does not show \"" + claim + "\"");
+        }
         return new Refinement(
                 Refinement.What.NO_SYMMETRY,
                 "with senders in some other order than that of their names \"" + claim + "\" is false");
@@ -50,7 +53,7 @@ final class RunsOfAnyOrder<P extends RoundProcess<?, ?>> {
      */
     Searches.Done<P> done() {
         SearchSpace<P> runs = plan.ofRuns(roundsToReach());
-        Search<P> reaching = new Search<>(runs);
+        Search<P> reaching = new Search<>(runs, search.scale());
         Optional<String> stopped = reaching.run();
         if (stopped.isPresent()) {
             return new Searches.Done<>(plan, search, reaching.findings(), stopped, List.of());
@@ -87,7 +90,10 @@ final class RunsOfAnyOrder<P extends RoundProcess<?, ?>> {
         return found;
     }
 
-    private static Refinement notReached(String claim) {
+    private Refinement notReached(String claim) {
+        if (plan.ballots() != null) {
+            return falseBeyondRuns(plan, claim);
+        }
         return new Refinement(
                 Refinement.What.NO_SYMMETRY,
                 "only with senders in some other order than that of their names \"" + claim + "\" is reached so soon");

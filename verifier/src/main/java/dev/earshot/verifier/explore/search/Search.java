@@ -11,13 +11,13 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
-import dev.earshot.verifier.explore.state.SenderOrder;
 import dev.earshot.verifier.explore.state.Visited;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.Orbits;
 import dev.earshot.verifier.explore.symmetry.ValueSymmetry;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A breadth-first search, round by round, with a fixed state representation.
@@ -40,6 +41,8 @@ public final class Search<P extends RoundProcess<?, ?>> {
     private final SearchSpace<P> plan;
     private final Setup<P> setup;
     private final ExplorationOptions options;
+    private final SearchScale scale;
+    private final Predicate<Search<P>> isOutgrown;
     private final Findings findings;
     private final Visited visited;
     private final Visited counted;
@@ -47,16 +50,43 @@ public final class Search<P extends RoundProcess<?, ?>> {
     private final DoneProducts done;
     private final List<SearchContext<P>> workers = new ArrayList<>();
     private final List<Long> byRound = new ArrayList<>();
-    private boolean bounded;
+    /** The last round of which all runs were followed, if runs go on after it; else -1. */
+    private int bound = -1;
+    /** Null unless the search may choose a bound. */
+    private final GrowingFields growth;
+    /** Why the search has ended before its plan did; else null. */
+    private String whyCut;
+    /** The effort after which the current round is given up. */
+    private long affordable = Long.MAX_VALUE;
+
+    /** Whether the trial of timestamps has left out some states. */
+    private boolean samples;
     /** The classes of initial states are known to be fine enough for so many rounds. */
     private int stableRounds;
     /** States whose successors are all known. */
     private final AtomicLong followed = new AtomicLong();
 
-    Search(SearchSpace<P> plan) {
+    /** A search that follows its plan to the end. */
+    Search(SearchSpace<P> plan, SearchScale scale) {
+        this(plan, scale, null);
+    }
+
+    /**
+     * A search that chooses a bound if it would not end, unless the options say when to stop.
+     *
+     * @param isOutgrown asked between rounds whether to give way to a search with another plan
+     */
+    Search(SearchSpace<P> plan, SearchScale scale, Predicate<Search<P>> isOutgrown) {
         this.plan = plan;
+        this.scale = scale;
+        this.isOutgrown = isOutgrown;
         this.setup = plan.setup();
         this.options = setup.options();
+        ExplorationOptions.Budget budget = options.budget();
+        boolean isLimited = options.rounds().isPresent()
+                || budget.time().isPresent()
+                || Math.min(budget.states(), budget.steps()) < Long.MAX_VALUE;
+        this.growth = isOutgrown == null || isLimited ? null : new GrowingFields(plan);
         this.findings = new Findings(setup.claims().size());
         this.visited = new Visited(plan.packing(plan.layout()), options.fingerprints());
         this.counted = plan.layout().keepsInitial()
@@ -88,22 +118,32 @@ public final class Search<P extends RoundProcess<?, ?>> {
             if (met != null) {
                 met.advance();
             }
-            if (plan.order() == SenderOrder.ANY) {
+            if (plan.overApproximates()) {
                 refuseRefuted();
             }
             if (frontier.size() == 0) {
                 return Optional.empty();
             }
             byRound.add((long) frontier.size());
-            if (depth - 1 == plan.rounds().bound()) {
-                bounded = true;
+            Optional<String> endless = endless();
+            if (rounds() == plan.rounds().bound()) {
+                bound = rounds();
                 return Optional.empty();
             }
+            if (endless.isPresent() && effort() > scale.successors() / 2) {
+                return cut(endless.get());
+            }
+            affordable = endless.isPresent() && rounds() > 0 ? scale.successors() : Long.MAX_VALUE;
+            if (isOutgrown != null && isOutgrown.test(this)) {
+                throw new Outgrown();
+            }
+            samples = visited.size() > scale.sampled();
             options.progress().accept(new ExplorationOptions.Progress(depth - 1, visited.size(), frontier.size()));
+            long states = visited.size();
             Optional<String> stopped;
             try {
                 stopped = expand(frontier, depth, crew);
-            } catch (ProtocolException e) {
+            } catch (ProtocolException | Refinement e) {
                 // a claim may have been given an initial state of another run
                 requireStableClasses();
                 throw e;
@@ -113,10 +153,45 @@ public final class Search<P extends RoundProcess<?, ?>> {
             if (stopped.isPresent()) {
                 return stopped;
             }
+            if (endless.isPresent() && followed.get() < states) {
+                return cut(endless.get());
+            }
             if (decided(depth)) {
                 return Optional.of("every claim asked for is decided");
             }
         }
+    }
+
+    /** Why the search may choose a bound, if it may. */
+    private Optional<String> endless() {
+        if (growth == null) {
+            return Optional.empty();
+        }
+        if (plan.rounds().bound() >= 0) {
+            return Optional.of("later rounds have too many states, and "
+                    + plan.kept().why().get(Refinement.What.ROUND_NUMBER));
+        }
+        List<String> names = setup.protocol().fields().names();
+        if (plan.ballots() != null) {
+            return Optional.of("the ballots in "
+                    + Arrays.stream(plan.ballots().indices())
+                            .mapToObj(names::get)
+                            .toList() + " have too many orders");
+        }
+        growth.look(rounds());
+        return Optional.of(growth.after(rounds()))
+                .filter(fields -> !fields.isEmpty())
+                .map(fields -> "the values of " + fields + " keep growing, so the states may never end");
+    }
+
+    private Optional<String> cut(String why) {
+        bound = rounds();
+        whyCut = why;
+        return Optional.empty();
+    }
+
+    private long effort() {
+        return workers.stream().mapToLong(SearchContext::effort).sum();
     }
 
     private void requireStableClasses() {
@@ -138,7 +213,7 @@ public final class Search<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Senders in any order show that a claim holds of runs, not that it is false.
+     * A search with more states than runs reach shows that a claim holds of runs, not that it is false.
      *
      * @throws Refinement if a claim was found false
      */
@@ -146,11 +221,11 @@ public final class Search<P extends RoundProcess<?, ?>> {
         for (int i = 0; i < setup.claims().size(); i++) {
             Claim<P> claim = setup.claims().get(i);
             if (claim.kind() != Claim.Kind.REACHABLE && findings.depth(i) != Findings.NEVER) {
-                throw RunsOfAnyOrder.falseInSomeOrder(claim.name());
+                throw RunsOfAnyOrder.falseBeyondRuns(plan, claim.name());
             }
         }
         if (findings.undefinedDepth() != Findings.NEVER) {
-            throw RunsOfAnyOrder.falseInSomeOrder(Violation.DEFINEDNESS);
+            throw RunsOfAnyOrder.falseBeyondRuns(plan, Violation.DEFINEDNESS);
         }
     }
 
@@ -161,6 +236,22 @@ public final class Search<P extends RoundProcess<?, ?>> {
         Refine() {
             super(null, null, false, false);
         }
+    }
+
+    /** Thrown when a search has grown so large that another plan is worth a new start. */
+    static final class Outgrown extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Outgrown() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Whether the budget, and the bound on rounds, leave room for so many times the states. */
+    boolean mayGrowBy(int factor) {
+        int last = plan.rounds().bound();
+        return options.budget().states() / factor >= size()
+                && (last < 0 || last - rounds() > plan.rounds().perPhase());
     }
 
     /**
@@ -189,7 +280,14 @@ public final class Search<P extends RoundProcess<?, ?>> {
         List<Callable<Optional<String>>> work = new ArrayList<>();
         for (int t = 0; t < hands; t++) {
             SearchContext<P> worker = t < workers.size() ? workers.get(t) : addWorker();
-            work.add(() -> work(worker, frontier, depth, next));
+            work.add(() -> {
+                try {
+                    return work(worker, frontier, depth, next);
+                } finally {
+                    // if this thread has failed, the others need not go on
+                    next.set(frontier.size());
+                }
+            });
         }
         return crew.all(work).stream().flatMap(Optional::stream).findFirst();
     }
@@ -202,13 +300,12 @@ public final class Search<P extends RoundProcess<?, ?>> {
             }
             int end = Math.min(frontier.size(), from + PIECE);
             for (int i = from; i < end; i++) {
-                worker.expand(frontier, i, depth);
+                worker.expand(frontier, i, depth, samples);
                 followed.incrementAndGet();
             }
             worker.weigh();
             Optional<String> stop = exhausted();
-            if (stop.isPresent()) {
-                next.set(frontier.size());
+            if (stop.isPresent() || effort() > affordable) {
                 return stop;
             }
         }
@@ -240,12 +337,40 @@ public final class Search<P extends RoundProcess<?, ?>> {
 
     /** Whether the search ended because of the bound on rounds. */
     public boolean bounded() {
-        return bounded;
+        return bound >= 0;
+    }
+
+    /** The last round of which all runs were followed, if the search is {@linkplain #bounded bounded}. */
+    public int bound() {
+        return bound;
+    }
+
+    /** Why the search has chosen a bound before that of its plan, if it has. */
+    public Optional<String> whyCut() {
+        return Optional.ofNullable(whyCut);
     }
 
     /** The greatest depth at which a new state was found. */
     public int rounds() {
         return byRound.size() - 1;
+    }
+
+    SearchSpace<P> plan() {
+        return plan;
+    }
+
+    SearchScale scale() {
+        return scale;
+    }
+
+    /** Whether the trial of timestamps was sampled, and so has left out some states. */
+    public boolean samples() {
+        return samples;
+    }
+
+    /** The outcome transitions of the states that were followed. */
+    long transitions() {
+        return workers.stream().mapToLong(SearchContext::transitions).sum();
     }
 
     /** The number of states stored. */
@@ -264,19 +389,13 @@ public final class Search<P extends RoundProcess<?, ?>> {
         if (met != null) {
             states = workers.stream().map(SearchContext::states).reduce(BigInteger.ZERO, BigInteger::add);
             orbits = workers.stream().mapToLong(SearchContext::orbits).sum();
-        } else if (counted != null || plan.symmetric() || plan.permutesValues()) {
+        } else if (counted != null || plan.symmetric() || plan.permutesValues() || plan.permutesNames()) {
             Orbits<P> counting = new Orbits<>(plan);
             visited.each(counting);
             orbits = counting.orbits();
             states = counting.states();
         }
-        return new Counts(
-                states,
-                orbits,
-                workers.stream().mapToLong(SearchContext::transitions).sum(),
-                visited.size(),
-                byRound,
-                localStates());
+        return new Counts(states, orbits, transitions(), visited.size(), byRound, localStates());
     }
 
     /** The distinct local states of what was visited. */

@@ -2,14 +2,17 @@ package dev.earshot.verifier.explore.search;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.verifier.explore.claims.BallotTrial;
 import dev.earshot.verifier.explore.claims.ClaimChecks;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.claims.TrialSample;
 import dev.earshot.verifier.explore.hearing.DoneProducts;
 import dev.earshot.verifier.explore.hearing.Expander;
 import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.Product;
+import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.state.VectorTable;
@@ -33,6 +36,9 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     /** The number of successors between two checks for cancellation; a state may have millions. */
     private static final int STEPS_UNTIL_CHECKED = 1_000;
 
+    /** An update takes about as long as so many successors. */
+    private static final int EXECUTION = 4;
+
     private final Setup<P> setup;
     private final SearchSpace<P> plan;
     private final StateLayout layout;
@@ -45,6 +51,8 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     private final Canonical<P> plainRepresentative;
     private final Canonical<P> representative;
     private final ClockTrial<P> clocks;
+    private final BallotTrial<P> ballots;
+    private final TrialSample sample;
     private final ClaimChecks<P> checks;
     private final EnoughTrial<P> waiting;
     /** How values are permuted, or null if they are not. */
@@ -69,6 +77,8 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     private long orbits;
     private long transitions;
     private int steps;
+    private long successors;
+    private volatile long effort;
 
     /**
      * @param visited the states met
@@ -99,6 +109,8 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
         this.permuted = new int[layout.width()];
         this.plainRepresentative = Canonical.withoutInitials(plan);
         this.clocks = plan.clocks() == null ? null : new ClockTrial<>(plan, plan.clocks(), step);
+        this.ballots = plan.ballots() == null ? null : new BallotTrial<>(plan, step);
+        this.sample = new TrialSample(layout);
         this.representative = new Canonical<>(plan, symmetry);
         this.expander = new Expander<>(plan, step, symmetry);
         this.hearing = new HeardOfAssignments<>(plan, conditions);
@@ -142,6 +154,7 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
                 steps = 0;
                 plan.deadline().spend(spent);
             }
+            successors++;
             moves = true;
             if (checks.speaksOfSteps()) {
                 steps += checks.onStep(state, successor, changed, expander, depth, symmetry);
@@ -195,8 +208,12 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Adds the successors of a state of the frontier, which was reached after {@code depth - 1} rounds. */
-    void expand(Visited.Frontier frontier, int index, int depth) {
+    /**
+     * Adds the successors of a state of the frontier, which was reached after {@code depth - 1} rounds.
+     *
+     * @param samples whether the trials of timestamps and ballots may leave the state out
+     */
+    void expand(Visited.Frontier frontier, int index, int depth, boolean samples) {
         visited.get(frontier, index, state);
         List<Product> products = hearing.of(state);
         hearing.tryValues(state, products);
@@ -218,8 +235,17 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
         if (sink.expanded != null) {
             done.add(state, sink.expanded);
         }
+        if ((clocks != null || ballots != null) && (sample.includes(state, index) || !samples)) {
+            tryNumbers();
+        }
+    }
+
+    private void tryNumbers() {
         if (clocks != null && !clocks.holdsFor(state)) {
             throw new PhaseClocks.NotAClock();
+        }
+        if (ballots != null && !ballots.holdsFor(state)) {
+            throw new Refinement(Refinement.What.BALLOTS, "a trial showed that the gaps between them matter");
         }
     }
 
@@ -237,12 +263,18 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
 
     /** Counts what this thread remembers, for others to read. */
     void weigh() {
+        effort = successors + EXECUTION * step.executions();
         bytes = step.bytes()
                 + expander.bytes()
                 + checks.bytes()
                 + hearing.bytes()
                 + waiting.bytes()
                 + (symmetry == null ? 0 : symmetry.bytes());
+    }
+
+    /** The successors that this thread had listed when it was weighed last, and its updates at their price. */
+    long effort() {
+        return effort;
     }
 
     /** What this thread remembered when it was weighed last. */

@@ -18,13 +18,13 @@ import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Packing;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
-import dev.earshot.verifier.explore.state.SenderOrder;
 import dev.earshot.verifier.explore.step.GlobalView;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.ClaimedClasses;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.ConditionFacts;
 import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +40,9 @@ import java.util.function.Function;
 public final class Searches<P extends RoundProcess<?, ?>> {
     private final Setup<P> setup;
     private final CodeFacts code;
+    private final ConditionFacts conditions;
+    private final SearchScale scale;
+    private Abstractions<P> abstractions;
     private final Refiner refiner;
 
     private LocalStates known = new LocalStates(null);
@@ -48,6 +51,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     private Deadline deadline;
     private TimestampAbstraction clocks;
     private int failedClocks;
+    /** The fields whose ballots the search of all runs reduces to their order; else null. */
+    private TimestampAbstraction ballots;
     /** What states kept when the clocks last passed their trial; a search that starts again need not repeat it. */
     private Kept triedWith;
 
@@ -67,15 +72,18 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         /** Stopped for this reason, with the search that had started. */
         private static <P extends RoundProcess<?, ?>> Done<P> stopped(
                 SearchSpace<P> plan, Search<P> search, String why) {
-            Findings findings = plan.order() == SenderOrder.ANY
-                    ? new Findings(plan.setup().claims().size())
-                    : search.findings();
+            Findings findings =
+                    plan.overApproximates() ? new Findings(plan.setup().claims().size()) : search.findings();
             return new Done<>(plan, search, findings, Optional.of(why), List.of());
         }
     }
 
     public Searches(Setup<P> setup) {
-        this(setup, facts(setup), true);
+        this(setup, SearchScale.USUAL);
+    }
+
+    public Searches(Setup<P> setup, SearchScale scale) {
+        this(setup, facts(setup), true, scale);
     }
 
     /** The facts of the code of a setup whose conditions are all of the specification. */
@@ -101,52 +109,122 @@ public final class Searches<P extends RoundProcess<?, ?>> {
      * @param seesPhases whether all that depends on phases is among the claims and assumptions of the setup
      */
     public Searches(Setup<P> setup, CodeFacts code, boolean seesPhases) {
+        this(setup, code, seesPhases, SearchScale.USUAL);
+    }
+
+    private Searches(Setup<P> setup, CodeFacts code, boolean seesPhases, SearchScale scale) {
         boolean forgets = setup.options().reductions() != ExplorationOptions.Reductions.NONE;
         this.setup = setup;
         this.code = forgets ? code : code.withoutTheRest();
+        this.conditions = new ConditionFacts(setup.protocol(), setup.domain());
+        this.scale = scale;
+
         this.deadline = new Deadline(setup.options());
         this.refiner = new Refiner(setup, this.code, seesPhases && forgets, deadline);
+        this.abstractions = new Abstractions<>(setup, this.code, conditions, refiner, scale);
         this.classes = forgets && setup.origin().isEmpty();
     }
 
+    /** What is explored, with the real classes; a search may have run on copies of them. */
+    public Setup<P> setup() {
+        return setup;
+    }
+
     public Done<P> run() {
+        ballots = wantsAllRounds() ? refiner.useBallots().orElse(null) : null;
         Kept kept = refiner.firstOfRuns(Kept.nothing(setup.speaksOfInitialState()));
         while (true) {
-            SearchSpace<P> plan = numbered(kept);
-            Search<P> search = null;
             try {
-                plan = classified(clocked(plan));
-                refiner.requireInTime();
-                search = new Search<>(plan);
-                Optional<String> stopped = search.run();
-                if (plan.order() == SenderOrder.ANY) {
-                    search.refuseRefuted();
+                Done<P> done = searched(kept);
+                if (!abstractions.retracts(done)) {
+                    return done;
                 }
-                if (stopped.isPresent()) {
-                    return Done.stopped(plan, search, stopped.get());
-                }
-                List<GoodPhaseSearch.Found<P>> goodPhases = follow(plan, search);
-                return plan.order() == SenderOrder.ANY
-                        ? new RunsOfAnyOrder<>(plan, search, goodPhases).done()
-                        : new Done<>(plan, search, search.findings(), stopped, goodPhases);
-            } catch (BeyondLimits | Deadline.Passed e) {
-                // perhaps before there was anything to search
-                return Done.stopped(plan, search == null ? new Search<>(plan) : search, e.getMessage());
-            } catch (OutOfMemoryError e) {
-                // drop the search, to free memory for the report
-                return Done.stopped(plan, new Search<>(plan), outOfMemory());
-            } catch (Search.Refine e) {
-                known = plan.locals();
-            } catch (Refinement.Bits e) {
-                known = plan.locals();
-                bits *= 2;
-            } catch (PhaseClocks.NotAClock e) {
-                failedClocks++;
-            } catch (GlobalView.Unanswered e) {
-                classes = false;
-            } catch (Refinement need) {
-                kept = and(kept, need);
+            } catch (RuntimeException | LinkageError e) {
+                // whatever follows a stale read, which the author's code may have caught, means nothing
+                kept = abstractions.correctsStale() ? kept : refined(kept, e);
             }
+        }
+    }
+
+    /** Whether all rounds are asked for, with all reductions and a budget in which they could end. */
+    private boolean wantsAllRounds() {
+        ExplorationOptions options = setup.options();
+        return options.renames()
+                && options.rounds().isEmpty()
+                && setup.origin().isEmpty()
+                && code.doubt().isEmpty()
+                && options.budget().states() > scale.abstracted();
+    }
+
+    /** What the next search keeps after this has ended one; throws it again if no search can do better. */
+    private Kept refined(Kept kept, Throwable end) {
+        if (end instanceof Refinement need) {
+            return abstractions.givesUpNames(need)
+                    ? kept
+                    : need.what() == Refinement.What.BALLOTS ? withoutBallots(need) : and(kept, need);
+        }
+        if (end instanceof ProtocolException && ballots != null) {
+            // the state may be of no run
+            return withoutBallots(
+                    new Refinement(Refinement.What.BALLOTS, "with their order alone, a claim or an assumption fails"));
+        }
+        if (end instanceof Refinement.Bits) {
+            bits *= 2;
+        } else if (end instanceof PhaseClocks.NotAClock) {
+            failedClocks++;
+        } else if (end instanceof GlobalView.Unanswered) {
+            classes = false;
+        } else if (!(end instanceof Search.Refine
+                || end instanceof Search.Outgrown
+                || abstractions.retractsFailure())) {
+            if (end instanceof LinkageError error) {
+                throw error;
+            }
+            throw (RuntimeException) end;
+        }
+        return kept;
+    }
+
+    /** Starts afresh, since all that was kept so far rests on the analysis of ballots. */
+    private Kept withoutBallots(Refinement why) {
+        ballots = null;
+        refiner.dropBallots();
+        known = new LocalStates(null);
+        abstractions = new Abstractions<>(setup, code, conditions, refiner, scale);
+        return refiner.firstOfRuns(Kept.nothing(setup.speaksOfInitialState())).and(why);
+    }
+
+    private Done<P> searched(Kept kept) {
+        SearchSpace<P> plan = numbered(kept);
+        Search<P> search = null;
+        try {
+            plan = classified(abstractions.applied(clocked(plan).withBallots(ballots)));
+            refiner.requireInTime();
+            search = new Search<>(plan, scale, abstractions::isOutgrown);
+            Optional<String> stopped = search.run();
+            if (plan.overApproximates()) {
+                search.refuseRefuted();
+            }
+            if (stopped.isPresent()) {
+                return Done.stopped(plan, search, stopped.get());
+            }
+            List<GoodPhaseSearch.Found<P>> goodPhases = follow(plan, search);
+            return plan.overApproximates()
+                    ? new RunsOfAnyOrder<>(plan, search, goodPhases).done()
+                    : new Done<>(plan, search, search.findings(), stopped, goodPhases);
+        } catch (BeyondLimits | Deadline.Passed e) {
+            // perhaps before there was anything to search
+            return Done.stopped(plan, search == null ? new Search<>(plan, scale) : search, e.getMessage());
+        } catch (OutOfMemoryError e) {
+            // drop the search, to free memory for the report
+            return Done.stopped(plan, new Search<>(plan, scale), outOfMemory());
+        } catch (Search.Refine | Refinement.Bits e) {
+            if (plan.trace() == null) {
+                known = plan.locals();
+            } else {
+                abstractions.remember(plan.locals());
+            }
+            throw e;
         }
     }
 
@@ -173,7 +251,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     }
 
     private SearchSpace<P> numbered(Kept kept) {
-        return SearchSpace.of(setup, kept, code, bound(kept), new LocalStates(known), bits, deadline);
+        return SearchSpace.of(setup, kept, code, conditions, bound(kept), new LocalStates(known), bits, deadline);
     }
 
     /** What an induction found, and its bound on rounds unless it covers all. */
@@ -281,7 +359,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
             return plan;
         }
         TimestampAbstraction fields = clockFields();
-        if (!plan.kept().equals(triedWith) && !passesTrial(plan.plain(), fields)) {
+        if ((triedWith == null || !plan.kept().holdsTheSame(triedWith)) && !passesTrial(plan.plain(), fields)) {
             failedClocks++;
             return plan;
         }
@@ -293,7 +371,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     private boolean passesTrial(SearchSpace<P> plain, TimestampAbstraction fields) {
         List<int[]> initialStates = new ArrayList<>();
         InitialStates.each(plain, LocalStep.of(plain), state -> initialStates.add(state.clone()));
-        return new ClockTrial<>(plain, fields, LocalStep.of(plain)).succeeds(initialStates);
+        return new ClockTrial<>(plain, fields, LocalStep.of(plain)).succeeds(initialStates, scale.trialSuccessors());
     }
 
     private SearchSpace<P> classified(SearchSpace<P> plan) {

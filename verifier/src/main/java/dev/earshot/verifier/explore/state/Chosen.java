@@ -13,6 +13,7 @@ public final class Chosen implements Coordinators {
     private int coordinator;
     private int nextCoordinator;
     private Refinement asked;
+    private int questions;
 
     public Chosen(int n, boolean everyChoice, Kept kept) {
         this.n = n;
@@ -45,12 +46,18 @@ public final class Chosen implements Coordinators {
 
     @Override
     public Pid of(int number) {
+        questions++;
         int who = kept.coordinator() ? who(number) : -1;
         if (who < 0) {
             asked = new Refinement.Coordinator(number, phase);
             throw asked;
         }
         return Pid.of(who);
+    }
+
+    /** A number that changes whenever code asks for a coordinator. */
+    public int questions() {
+        return questions;
     }
 
     /** The index of this coordinator; -1 if it is not kept. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.state;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -69,6 +70,18 @@ public record Kept(
         less.why.remove(Refinement.What.ONE_COORDINATOR);
         less.why.remove(Refinement.What.SEVERAL_COORDINATORS);
         return less;
+    }
+
+    /** Whether states hold the same in both, whichever states are explored as one. */
+    public boolean holdsTheSame(Kept other) {
+        return held().equals(other.held())
+                && onlyCoordinator.equals(other.onlyCoordinator)
+                && roundsAlike == other.roundsAlike
+                && several.equals(other.several);
+    }
+
+    private List<Refinement.What> held() {
+        return why.keySet().stream().filter(what -> !what.isAboutReduction()).toList();
     }
 
     public boolean hasOneCoordinator() {

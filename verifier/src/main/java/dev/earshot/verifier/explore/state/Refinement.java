@@ -29,7 +29,24 @@ public class Refinement extends RuntimeException {
         /** Processes are not symmetric. */
         NO_SYMMETRY,
         /** Values are not symmetric. */
-        NO_VALUE_SYMMETRY
+        NO_VALUE_SYMMETRY,
+        /** Ballots themselves, not only their order. */
+        BALLOTS,
+        /** Fields that were forgotten. */
+        FIELDS,
+        /** The decision of each process, not only the value that is decided. */
+        DECISIONS;
+
+        /** Whether it only says which states may be explored as one, or how that is tested. */
+        boolean isAboutReduction() {
+            return this == ANY_ORDER
+                    || this == SENDERS
+                    || this == NO_SYMMETRY
+                    || this == NO_VALUE_SYMMETRY
+                    || this == BALLOTS
+                    || this == FIELDS
+                    || this == DECISIONS;
+        }
     }
 
     /** Thrown when code asks for a coordinator that the state does not keep. */
@@ -67,6 +84,15 @@ public class Refinement extends RuntimeException {
         }
     }
 
+    /** Thrown when a state or a message names a process, so that sorting the processes does not rename them. */
+    public static final class Named extends Refinement {
+        private static final long serialVersionUID = 1L;
+
+        public Named() {
+            super(What.NO_SYMMETRY, "states or messages name processes");
+        }
+    }
+
     /** Thrown when numbers in states need more bits. */
     public static final class Bits extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -86,6 +112,11 @@ public class Refinement extends RuntimeException {
     /** Values are not symmetric, since this treats them differently. */
     public static Refinement valuesApart(String what) {
         return new Refinement(What.NO_VALUE_SYMMETRY, what + " treats values differently");
+    }
+
+    /** It matters who has decided, for this reason. */
+    public static Refinement decisionsApart(String why) {
+        return new Refinement(What.DECISIONS, why);
     }
 
     public What what() {

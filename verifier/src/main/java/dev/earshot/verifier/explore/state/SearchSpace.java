@@ -1,5 +1,6 @@
 package dev.earshot.verifier.explore.state;
 
+import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
@@ -7,6 +8,8 @@ import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.independence.ConditionFacts;
+import dev.earshot.verifier.independence.SenderUse;
 import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -22,6 +25,7 @@ import java.util.Optional;
  * @param triesNames whether updates must be tested under renaming, because the code does not show that they are
  *     symmetric
  * @param triesClaims the same of claims
+ * @param senders what the code can learn of the senders of messages
  * @param remembersClaims whether what a claim says of parts of a state may be remembered, since claims change nothing
  * @param doubt why the code is not shown to be deterministic; empty if it is
  * @param order how the order of senders is taken
@@ -29,10 +33,12 @@ import java.util.Optional;
  * @param triesPicks whether that must be tested in every order of the contents, because the code calls {@code any} or
  *     {@code maxBy}
  * @param permutesValues whether states that differ in a permutation of the values only are merged
+ * @param conditions what single claims and assumptions read
  * @param bits for each number in a state
  * @param deadline when to stop
  * @param clocks the state fields that hold numbers of phases of which only the order is kept, or null if all is kept
  * @param classes the classes of initial states, or null where the layout has no place for them
+ * @param abstraction what else states leave out
  */
 public record SearchSpace<P extends RoundProcess<?, ?>>(
         Setup<P> setup,
@@ -44,37 +50,46 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
         boolean symmetric,
         boolean triesNames,
         boolean triesClaims,
+        SenderUse senders,
         boolean remembersClaims,
         Optional<String> doubt,
         SenderOrder order,
         boolean byContents,
         boolean triesPicks,
         boolean permutesValues,
+        ConditionFacts conditions,
         int bits,
         Deadline deadline,
         TimestampAbstraction clocks,
-        InitialClasses classes) {
+        InitialClasses classes,
+        Abstraction abstraction) {
     /** Among more processes there are too many names to try them all, so that processes must be seen to be alike. */
     private static final int MOST_NAMES_TRIED = 5;
     /** More values have too many permutations to try. */
     private static final int MOST_VALUES_PERMUTED = 4;
-    /** Among more processes there are too many orders of senders. */
-    private static final int MOST_IN_ANY_ORDER = 5;
 
     /** The start of the message for a doubt; the reason follows. */
     public static final String DOUBTED = "the code may be nondeterministic: ";
 
     public static <P extends RoundProcess<?, ?>> SearchSpace<P> of(
-            Setup<P> setup, Kept kept, CodeFacts code, int bound, LocalStates locals, int bits, Deadline deadline) {
+            Setup<P> setup,
+            Kept kept,
+            CodeFacts code,
+            ConditionFacts conditions,
+            int bound,
+            LocalStates locals,
+            int bits,
+            Deadline deadline) {
         boolean choosesCoordinator = kept.coordinator() && setup.everyChoice();
         boolean takesTurns = kept.coordinator() && !setup.everyChoice();
         boolean renames = setup.options().renames() && kept.symmetric() && !kept.heard() && !takesTurns;
         boolean triesPicks = renames && code.onlyPicks() && !kept.senders();
         boolean triesNames = !triesPicks && (code.tellsProcessesApart() || kept.senders());
+        SenderUse senders = code.doubt().isPresent() ? SenderUse.NAMES : code.senders();
         boolean symmetric = renames
                 // what is given is not tried under other names
                 && (!code.namesProcesses() || setup.protocol().spec().given().isEmpty())
-                && (!triesNames || setup.n() <= MOST_NAMES_TRIED);
+                && (!triesNames || senders != SenderUse.NAMES || setup.n() <= MOST_NAMES_TRIED);
         // claims are tried under other names and under other values, and never under both at once
         boolean triesRenamed = symmetric && code.namesProcesses();
         int perPhase = setup.roundsPerPhase();
@@ -93,9 +108,14 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 symmetric,
                 triesNames,
                 code.namesProcesses(),
+                senders,
                 !code.claimsChange() && code.doubt().isEmpty(),
                 code.doubt(),
-                order(kept, symmetric && !code.namesProcesses() && setup.n() <= MOST_IN_ANY_ORDER),
+                order(
+                        kept,
+                        symmetric
+                                && !code.namesProcesses()
+                                && (senders != SenderUse.NAMES || setup.n() <= MOST_NAMES_TRIED)),
                 triesPicks || !code.tellsSendersApart() && !kept.senders(),
                 triesPicks,
                 setup.options().renames()
@@ -103,10 +123,12 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                         && !kept.heard()
                         && !triesRenamed
                         && couldBeAlike(setup),
+                conditions,
                 bits,
                 deadline,
                 null,
-                null);
+                null,
+                Abstraction.NONE);
     }
 
     /** Whether values could be alike: whether their type tells nothing but equality, and they are few. */
@@ -140,7 +162,8 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     public SearchSpace<P> ofRuns(int mostRounds) {
         int bound = rounds.bound() < 0 ? mostRounds : Math.min(mostRounds, rounds.bound());
         RoundNumbers fewer = new RoundNumbers(rounds.order(), rounds.period(), bound);
-        return changed(layout, fewer, false, SenderOrder.OF_RUNS, permutesValues, clocks, classes);
+        return changed(layout, fewer, false, SenderOrder.OF_RUNS, permutesValues, clocks, classes)
+                .withBallots(null);
     }
 
     /** The same with these fields as clocks. */
@@ -182,16 +205,119 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 symmetric,
                 triesNames,
                 triesClaims,
+                senders,
                 remembersClaims,
                 doubt,
                 order,
                 byContents,
                 triesPicks,
                 permutesValues,
+                conditions,
                 bits,
                 deadline,
                 clocks,
-                classes);
+                classes,
+                abstraction);
+    }
+
+    /** The same with only the decided value of the field with this index; with all of it if that is -1. */
+    public SearchSpace<P> withDecision(int field) {
+        return changed(setup, locals, conditions, new Abstraction(trace(), field, ballots(), permutesNames()));
+    }
+
+    /** The same with only the order of the ballots in these fields; with their values if that is null. */
+    public SearchSpace<P> withBallots(TimestampAbstraction fields) {
+        return changed(setup, locals, conditions, new Abstraction(trace(), decision(), fields, permutesNames()));
+    }
+
+    /** The same up to the names of processes inside fields, and with values as they are. */
+    public SearchSpace<P> withNamesPermuted() {
+        return withValuesApart()
+                .changed(setup, locals, conditions, new Abstraction(trace(), decision(), ballots(), true));
+    }
+
+    /** The same for a copy of the algorithm that has probes, and so has local states of its own. */
+    public SearchSpace<P> traced(Setup<P> copy, LocalStates ofCopy, ConditionFacts reads, FieldTrace fields) {
+        return changed(copy, ofCopy, reads, new Abstraction(fields, decision(), ballots(), permutesNames()));
+    }
+
+    private SearchSpace<P> changed(
+            Setup<P> setup, LocalStates locals, ConditionFacts conditions, Abstraction abstraction) {
+        return new SearchSpace<>(
+                setup,
+                kept,
+                layout,
+                rounds,
+                locals,
+                readsRoundNumber,
+                symmetric,
+                triesNames,
+                triesClaims,
+                senders,
+                remembersClaims,
+                doubt,
+                order,
+                byContents,
+                triesPicks,
+                permutesValues,
+                conditions,
+                bits,
+                deadline,
+                clocks,
+                classes,
+                abstraction);
+    }
+
+    public FieldTrace trace() {
+        return abstraction.trace();
+    }
+
+    public int decision() {
+        return abstraction.decision();
+    }
+
+    public TimestampAbstraction ballots() {
+        return abstraction.ballots();
+    }
+
+    public boolean permutesNames() {
+        return abstraction.permutesNames();
+    }
+
+    /** Whether there may be states that no run reaches, so that only what holds of all states carries over to runs. */
+    public boolean overApproximates() {
+        return order == SenderOrder.ANY || ballots() != null;
+    }
+
+    /** Whether names inside fields could be permuted, in a search that tells processes apart. */
+    public boolean couldPermuteNames() {
+        return !symmetric
+                && triesNames
+                && !byContents
+                && setup.n() > 2
+                && setup.n() <= MOST_NAMES_TRIED
+                && !kept.heard()
+                && kept.several().isEmpty()
+                && (!kept.coordinator() || setup.everyChoice())
+                && !setup.protocol().isAltered()
+                && setup.protocol().spec().given().isEmpty();
+    }
+
+    /**
+     * Gives a process a local state at the start of a round. All code that runs on a state must get it from here, so that
+     * what it reads is traced.
+     *
+     * @return what watches the process, or null
+     */
+    public FieldTrace.Watch place(ProcessHost<P> host, int round, int local) {
+        setup.protocol().fields().restore(host.process(), locals.values(local));
+        host.moveTo(round);
+        return trace() == null ? null : trace().watch(host.process(), round, local);
+    }
+
+    /** Whether some fields are forgotten. */
+    public boolean forgetsFields() {
+        return trace() != null && trace().dead().anywhere() != 0;
     }
 
     /** The number of different numbers of rounds. */
@@ -204,6 +330,11 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     /** Whether one order of senders stands for others, and this is not tested under renaming. */
     public boolean forgetsOrder() {
         return byContents || !triesNames;
+    }
+
+    /** Whether renaming can change nothing but the order of the messages in a mailbox, so that only orders are tried. */
+    public boolean triesOrders() {
+        return symmetric && triesNames && senders != SenderUse.NAMES;
     }
 
     public Packing packing(StateLayout of) {

@@ -8,10 +8,6 @@ import java.util.Arrays;
  * thread.
  */
 final class AnyOrder {
-    /** Takes a situation under other names. */
-    interface Visitor {
-        void under(int coordinator, int p, int[] mailbox);
-    }
 
     private final int n;
     private final int[] arranged;
@@ -48,12 +44,12 @@ final class AnyOrder {
     }
 
     /** Gives the situation of p0 under all names to the visitor, each once. */
-    void each(int coordinator, int[] mailbox, Visitor visitor) {
+    void each(int coordinator, int[] mailbox, SenderOrders.Execution visitor) {
         visited.clear();
         each(coordinator, mailbox.clone(), 0, 0, visitor);
     }
 
-    private void each(int coordinator, int[] mailbox, int place, int used, Visitor visitor) {
+    private void each(int coordinator, int[] mailbox, int place, int used, SenderOrders.Execution visitor) {
         if (place == n) {
             visit(coordinator, mailbox, visitor);
             return;
@@ -66,7 +62,7 @@ final class AnyOrder {
         }
     }
 
-    private void visit(int coordinator, int[] mailbox, Visitor visitor) {
+    private void visit(int coordinator, int[] mailbox, SenderOrders.Execution visitor) {
         int renamedCoordinator = coordinator < 0 ? -1 : names[coordinator];
         key[0] = names[0];
         key[1] = renamedCoordinator + 1;
@@ -74,7 +70,7 @@ final class AnyOrder {
             key[2 + names[q]] = mailbox[q];
         }
         if (visited.add(key) >= 0) {
-            visitor.under(renamedCoordinator, names[0], Arrays.copyOfRange(key, 2, n + 2));
+            visitor.run(renamedCoordinator, names[0], Arrays.copyOfRange(key, 2, n + 2));
         }
     }
 }

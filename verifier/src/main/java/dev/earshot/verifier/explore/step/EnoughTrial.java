@@ -1,5 +1,6 @@
 package dev.earshot.verifier.explore.step;
 
+import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Mailbox.Incoming;
 import dev.earshot.specs.Pid;
@@ -20,7 +21,6 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.state.VectorTable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param <P> the process
  */
 public final class EnoughTrial<P extends RoundProcess<?, ?>> {
+    private final SearchSpace<P> plan;
     private final Protocol<P> protocol;
     private final int n;
     private final StateLayout layout;
@@ -55,6 +56,15 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
     /** New names under which processes are asked besides. */
     private final List<int[]> renamings;
 
+    /** Where renaming only changes the order of messages, and that may matter; else null. */
+    private final SenderOrders orders;
+
+    private final AnyOrder arrangements;
+    /** By round of the phase, whether its {@code enough} is one of the model, which cannot fail because of a message. */
+    private final boolean[] ignoresMessages;
+    /** As bits, the hosts that are in the local state at hand. */
+    private int placed;
+
     private final VectorTable asked;
     private final int[] key;
     /** By sender, what has come; 0 for nothing. */
@@ -64,6 +74,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
 
     /** @param renamings by process, its new name, where a state stands for others */
     public EnoughTrial(SearchSpace<P> plan, LocalStep<P> step, List<int[]> renamings) {
+        this.plan = plan;
         this.protocol = plan.setup().protocol();
         this.n = plan.setup().n();
         this.layout = plan.layout();
@@ -81,9 +92,14 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
         this.slots = new Incoming<>(n);
         this.enforced = protocol.spec().enforced();
         this.says = new boolean[rounds.order().size()];
+        this.ignoresMessages = new boolean[says.length];
         for (int r = 0; r < says.length; r++) {
-            says[r] = saysEnough(hosts.get(0).roundAt(r).getClass());
+            Class<?> owner = ownerOfEnough(hosts.get(0).roundAt(r).getClass());
+            says[r] = owner != Round.class;
+            ignoresMessages[r] = owner.getEnclosingClass() == CoordinatedProcess.class && enforced.isEmpty();
         }
+        this.orders = plan.triesOrders() && !byContents ? new SenderOrders(n, plan.senders(), slots) : null;
+        this.arrangements = new AnyOrder(n);
         this.renamings = byContents ? List.of() : renamings;
         this.asked = new VectorTable(n + 4);
         this.key = new int[n + 4];
@@ -91,9 +107,9 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
         this.alterations = new AlteredMessages<>(plan.setup(), step);
     }
 
-    private static boolean saysEnough(Class<?> round) {
+    private static Class<?> ownerOfEnough(Class<?> round) {
         try {
-            return round.getMethod("enough", Mailbox.class).getDeclaringClass() != Round.class;
+            return round.getMethod("enough", Mailbox.class).getDeclaringClass();
         } catch (NoSuchMethodException e) {
             throw new AssertionError("every round says when it has heard enough", e);
         }
@@ -128,13 +144,15 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
             key[2] = byContents ? 0 : p;
             key[3] = state[layout.locals() + p];
             for (int q = 0; q < n; q++) {
-                key[4 + q] = sent[q][p];
+                key[4 + q] = ignoresMessages[rounds.order().place(round)] ? 0 : sent[q][p];
             }
             if (byContents) {
                 // its own message first, then the others in order
-                key[4 + p] = key[4];
-                key[4] = sent[p][p];
-                Arrays.sort(key, 5, 4 + n);
+                System.arraycopy(arrangements.arranged(-1, p, key, 4), 0, key, 4, n);
+            } else if (orders != null) {
+                key[1] = LocalStep.relative(coordinator, p) + 1;
+                key[2] = 0;
+                System.arraycopy(arrangements.arranged(coordinator, p, key, 4), 0, key, 4, n);
             }
             if (asked.add(key) >= 0) {
                 askOfAll(key[2]);
@@ -160,27 +178,32 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
 
     /** Asks of every part that contains the own message, if there is one; of parts with the same contents once. */
     private void askOfAll(int p) {
-        ProcessHost<P> host = hosts.get(p);
-        protocol.fields().restore(host.process(), locals.values(key[3]));
-        host.moveTo(key[0]);
-        chosen.set(rounds.phase(key[0]), key[1] - 1, -1);
+        placed = 0;
         int senders = senders();
         int own = senders & 1 << p;
         int others = senders & ~own;
         for (int heard = others; ; heard = heard - 1 & others) {
-            if (!byContents || isFirstOfItsContents(heard)) {
+            if (!byContents && orders == null || isFirstOfItsContents(heard)) {
                 for (int q = 0; q < n; q++) {
                     received[q] = ((heard | own) >>> q & 1) == 0 ? 0 : key[4 + q];
                 }
-                ask(host);
+                askReceived(p);
                 if (protocol.isAltered()) {
-                    alterations.each(key[0], received, n, 0, () -> ask(host));
+                    alterations.each(key[0], received, n, 0, () -> askReceived(p));
                 }
             }
             if (heard == 0) {
                 break;
             }
         }
+        for (int q = 0; q < n; q++) {
+            if ((placed >>> q & 1) != 0) {
+                requireUnchanged(hosts.get(q));
+            }
+        }
+    }
+
+    private void requireUnchanged(ProcessHost<P> host) {
         if (!Content.keys(protocol.fields().values(host.process())).equals(Content.keys(locals.values(key[3])))) {
             throw new ProtocolException(where() + " changed the state; enough reads the state, only update changes it");
         }
@@ -188,7 +211,8 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
 
     /** Whether of equal messages, which stand together, those that came are the first ones. */
     private boolean isFirstOfItsContents(int heard) {
-        for (int q = 2; q < n; q++) {
+        // the own message stands alone, and so does that of another coordinator
+        for (int q = orders != null && key[1] == 2 ? 3 : 2; q < n; q++) {
             if (key[4 + q] == key[3 + q] && (heard >>> q & 1) > (heard >>> q - 1 & 1)) {
                 return false;
             }
@@ -200,15 +224,24 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
         return protocol.name() + "." + protocol.roundName(key[0]) + ".enough";
     }
 
-    private void ask(ProcessHost<P> host) {
-        if (triesPicks) {
-            MailboxContentOrders.each(received, order -> ask(host, order));
+    private void askReceived(int p) {
+        int coordinator = key[1] - 1;
+        if (orders != null) {
+            orders.each(coordinator, p, received, this::ask);
+        } else if (triesPicks) {
+            MailboxContentOrders.each(received, order -> ask(coordinator, p, order));
         } else {
-            ask(host, received);
+            ask(coordinator, p, received);
         }
     }
 
-    private void ask(ProcessHost<P> host, int[] mailbox) {
+    private void ask(int coordinator, int p, int[] mailbox) {
+        ProcessHost<P> host = hosts.get(p);
+        if ((placed >>> p & 1) == 0) {
+            placed |= 1 << p;
+            plan.place(host, key[0], key[3]);
+        }
+        chosen.set(rounds.phase(key[0]), coordinator, -1);
         slots.clear();
         for (int q = 0; q < n; q++) {
             if (mailbox[q] != 0) {
@@ -232,6 +265,9 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
                     e);
         }
         chosen.checkAsked();
+        if (orders != null) {
+            orders.ran();
+        }
     }
 
     private int senders() {

@@ -78,6 +78,7 @@ public final class GlobalView<P extends RoundProcess<?, ?>> implements Global<P>
     public Questions<P> questions;
     public Observer<P> observer;
     private Refinement asked;
+    private int lookUps;
     private final boolean looksAtAll;
 
     /** @param looksAtAll whether states stand for those in which processes stand in another order */
@@ -110,6 +111,11 @@ public final class GlobalView<P extends RoundProcess<?, ?>> implements Global<P>
             throw asking(Refinement.What.ROUND_NUMBER, "a claim asks for the phase");
         }
         return order.phase(round);
+    }
+
+    /** A number that changes whenever code asks for a process by the same one in another state. */
+    public int lookUps() {
+        return lookUps;
     }
 
     private Refinement asking(Refinement.What what, String why) {
@@ -234,6 +240,7 @@ public final class GlobalView<P extends RoundProcess<?, ?>> implements Global<P>
 
     @Override
     public P at(P process) {
+        lookUps++;
         if (questions != null) {
             questions.other();
         }

@@ -17,7 +17,7 @@ final class Identities {
      */
     static void refuse(Object value) {
         if (value instanceof Pid || value instanceof PidSet || value instanceof PidMap) {
-            throw new Refinement(Refinement.What.NO_SYMMETRY, "states or messages name processes");
+            throw new Refinement.Named();
         }
         if (CompositeValues.isComposite(value)) {
             for (Object part : CompositeValues.of(value)) {

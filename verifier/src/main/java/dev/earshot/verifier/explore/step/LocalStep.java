@@ -14,6 +14,7 @@ import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.BeyondLimits;
 import dev.earshot.verifier.explore.state.Chosen;
+import dev.earshot.verifier.explore.state.FieldTrace;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Memory;
 import dev.earshot.verifier.explore.state.Refinement;
@@ -21,6 +22,7 @@ import dev.earshot.verifier.explore.state.RoundNumbers;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.SenderOrder;
 import dev.earshot.verifier.explore.state.VectorTable;
+import dev.earshot.verifier.independence.SenderUse;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,16 +49,20 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
      */
     private static final int FAR_PHASE = 1_000;
 
+    private final SearchSpace<P> plan;
     private final Setup<P> setup;
     final Deadline deadline;
     private final Protocol<P> protocol;
     private final RoundNumbers rounds;
     private final LocalStates locals;
     private final int[] shifts;
-    private final ValuePermutations<P> values;
+    private final Permutations values;
     private final boolean symmetric;
     /** Where the order of senders is left open; else null. */
     private final AnyOrder anyOrder;
+
+    /** Where renaming only changes the order of messages; else null. */
+    private final SenderOrders orders;
 
     private final int n;
     private final Chosen chosen;
@@ -79,6 +85,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private final List<int[]> several = new ArrayList<>();
     private final Map<IntBuffer, Integer> severalIds = new HashMap<>();
     private long severalBytes;
+    private long executions;
     private final int[] updateKey;
     /** Whether everything must run twice, because the code is not shown to be deterministic. */
     private final boolean repeats;
@@ -89,11 +96,14 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
 
     private final int[] sorted;
     private final UndeclaredMutableCheck uncopied;
+    /** Of the process that was placed last; null if nothing is traced. */
+    private FieldTrace.Watch watch;
 
     /** @param values how values are permuted, to try whether they are alike, or null */
-    private LocalStep(SearchSpace<P> plan, ValuePermutations<P> values) {
+    private LocalStep(SearchSpace<P> plan, Permutations values) {
         this.values = values;
         this.script.common = plan.kept().why().containsKey(Refinement.What.COMMON_COIN) ? false : null;
+        this.plan = plan;
         this.setup = plan.setup();
         this.deadline = plan.deadline();
         this.protocol = setup.protocol();
@@ -109,6 +119,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         }
         this.out = new Outgoing<>(n);
         this.slots = new Incoming<>(n);
+        this.orders = plan.senders() == SenderUse.NAMES ? null : new SenderOrders(n, plan.senders(), slots);
         this.updateKeys = new VectorTable(n + 4);
         this.updateKey = new int[n + 4];
         this.repeats = plan.doubt().isPresent();
@@ -121,7 +132,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     }
 
     public static <P extends RoundProcess<?, ?>> LocalStep<P> of(SearchSpace<P> plan) {
-        return new LocalStep<>(plan, plan.permutesValues() ? new ValuePermutations<>(plan) : null);
+        return new LocalStep<>(plan, Permutations.of(plan));
     }
 
     /** A step like this one in which the common coin shows true, if it shows false here. */
@@ -129,7 +140,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         if (!Boolean.FALSE.equals(script.common)) {
             return Optional.empty();
         }
-        LocalStep<P> other = new LocalStep<>(plan, values == null ? null : new ValuePermutations<>(plan));
+        LocalStep<P> other = new LocalStep<>(plan, values == null ? null : Permutations.of(plan));
         other.script.common = true;
         return Optional.of(other);
     }
@@ -148,6 +159,11 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         shifts[near] = FAR_PHASE * rounds.period();
         shifts[near + 1] = (FAR_PHASE + 1) * rounds.period();
         return shifts;
+    }
+
+    /** How often an update has run. */
+    public long executions() {
+        return executions;
     }
 
     /** The approximate size of the caches in bytes. */
@@ -270,8 +286,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
 
     private ProcessHost<P> placed(int round, int coordinator, int p, int local) {
         ProcessHost<P> host = hosts.get(p);
-        protocol.fields().restore(host.process(), locals.values(local));
-        host.moveTo(round);
+        watch = plan.place(host, round, local);
         chosen.set(rounds.phase(round), coordinator, -1);
         return host;
     }
@@ -412,7 +427,9 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private void tryValues(int[] row, int round, int coordinator, int p, int local) {
         for (int k = 0; values != null && k < values.size(); k++) {
             int[] expected = row == null ? null : permuted(row, 0, k);
-            if (!Arrays.equals(expected, doSend(round, coordinator, p, values.local(k, local)))) {
+            if (!Arrays.equals(
+                    expected,
+                    doSend(round, values.process(k, coordinator), values.process(k, p), values.local(k, local)))) {
                 throw Refinement.valuesApart(protocol.roundName(round) + ".send");
             }
         }
@@ -422,7 +439,14 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private void tryValues(int outcome, int round, int coordinator, int p, int local, int[] mailbox, int from) {
         for (int k = 0; values != null && k < values.size(); k++) {
             int[] received = permuted(mailbox, from, k);
-            if (permuted(outcome, k) != doUpdate(round, coordinator, p, values.local(k, local), received, 0)) {
+            if (permuted(outcome, k)
+                    != doUpdate(
+                            round,
+                            values.process(k, coordinator),
+                            values.process(k, p),
+                            values.local(k, local),
+                            received,
+                            0)) {
                 throw Refinement.valuesApart(protocol.roundName(round) + ".update");
             }
         }
@@ -432,7 +456,8 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         int[] permuted = new int[n];
         for (int q = 0; q < n; q++) {
             int message = mailbox[from + q];
-            permuted[q] = message == 0 ? 0 : message(values.message(permutation, messages.get(message)));
+            permuted[values.process(permutation, q)] =
+                    message == 0 ? 0 : message(values.message(permutation, messages.get(message)));
         }
         return permuted;
     }
@@ -461,17 +486,35 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
             throw new AssertionError("p" + p + " is not named p0");
         }
         TreeSet<Integer> outcomes = new TreeSet<>();
-        anyOrder.each(coordinator, mailbox, (renamedCoordinator, renamed, received) -> {
+        SenderOrders.Execution execution = (renamedCoordinator, renamed, received) -> {
             int outcome = inOrder(round, renamedCoordinator, renamed, local, received, 0);
             if (outcome >= FAILED) {
                 outcomes.add(outcome);
             } else {
                 Arrays.stream(all(outcome)).forEach(outcomes::add);
             }
-        });
+        };
+        if (orders == null) {
+            anyOrder.each(coordinator, mailbox, execution);
+        } else {
+            orders.each(coordinator, 0, mailbox, execution);
+        }
         return outcomes.size() == 1
                 ? outcomes.first()
                 : several(outcomes.stream().mapToInt(it -> it).toArray());
+    }
+
+    /** Whether an update has this outcome in every order of senders; for code that names no process. */
+    public boolean isAlikeInEveryOrder(int round, int coordinator, int p, int local, int[] mailbox, int outcome) {
+        boolean[] isAlike = {true};
+        deadline.work(Deadline.EXECUTION);
+        orders.each(
+                coordinator,
+                p,
+                mailbox,
+                (renamedCoordinator, renamed, received) ->
+                        isAlike[0] &= inOrder(round, renamedCoordinator, renamed, local, received, 0) == outcome);
+        return isAlike[0];
     }
 
     /** Moves with all coin tosses, the senders in the order of their names. */
@@ -513,6 +556,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
                 slots.put(q, messages.get(mailbox[from + q]));
             }
         }
+        executions++;
         boolean failed = false;
         try {
             host.update(slots.mailbox());
@@ -523,9 +567,30 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
             failed = true;
         }
         chosen.checkAsked();
+        if (orders != null) {
+            orders.ran();
+        }
         refuseEndless(round);
         refuseChanged(round, mailbox, from);
-        return failed ? FAILED : local(host.process());
+        if (failed) {
+            return FAILED;
+        }
+        int next = local(host.process());
+        if (watch != null) {
+            watch.movedTo(next);
+        }
+        if (plan.decision() >= 0) {
+            requireSameDecision(local, next);
+        }
+        return next;
+    }
+
+    private void requireSameDecision(int local, int next) {
+        Optional<?> before = (Optional<?>) locals.values(local)[plan.decision()];
+        Object after = locals.values(next)[plan.decision()];
+        if (before.isPresent() && before != after && !Content.key(before).equals(Content.key(after))) {
+            throw Refinement.decisionsApart("two values may be decided");
+        }
     }
 
     private void refuseChanged(int round, int[] mailbox, int from) {

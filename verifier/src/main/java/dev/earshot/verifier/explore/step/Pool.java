@@ -22,6 +22,7 @@ import java.util.Arrays;
  * @param <P> the process
  */
 public final class Pool<P extends RoundProcess<?, ?>> {
+    private final SearchSpace<P> plan;
     private final Setup<P> setup;
     private final RoundNumbers rounds;
     private final Kept kept;
@@ -36,11 +37,12 @@ public final class Pool<P extends RoundProcess<?, ?>> {
     private long bytes;
 
     public Pool(SearchSpace<P> plan) {
+        this.plan = plan;
         this.setup = plan.setup();
         this.rounds = plan.rounds();
         this.kept = plan.kept();
         this.locals = plan.locals();
-        this.looksAtAll = plan.symmetric() && !plan.triesClaims();
+        this.looksAtAll = plan.symmetric() && !plan.triesClaims() || plan.permutesNames();
         this.chosen = new Chosen(setup.n(), setup.everyChoice(), kept);
         this.madeInitially = new Object[setup.n()][64];
     }
@@ -52,6 +54,11 @@ public final class Pool<P extends RoundProcess<?, ?>> {
      */
     public void checkAsked() {
         chosen.checkAsked();
+    }
+
+    /** A number that changes whenever code asks an object of this pool for a coordinator. */
+    public int coordinatorQuestions() {
+        return chosen.questions();
     }
 
     /** The approximate size of the process objects in bytes. */
@@ -126,8 +133,12 @@ public final class Pool<P extends RoundProcess<?, ?>> {
     private P process(Object[] ofProcess, int round, int p, int local) {
         if (ofProcess[local] == null) {
             ProcessHost<P> host = setup.protocol().host(setup.n(), Pid.of(p), chosen, Coins.none());
-            setup.protocol().fields().restore(host.process(), locals.values(local));
-            host.moveTo(round);
+            if (ofProcess == madeInitially[p]) {
+                // nothing is forgotten of an initial state that claims look back to
+                setup.protocol().fields().restore(host.process(), locals.values(local));
+            } else {
+                plan.place(host, round, local);
+            }
             ofProcess[local] = host.process();
             bytes += Memory.OF_PROCESS
                     + (long) locals.values(local).length * Long.BYTES

@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * @param <P> the process
  */
-public final class ValuePermutations<P extends RoundProcess<?, ?>> {
+public final class ValuePermutations<P extends RoundProcess<?, ?>> implements Permutations {
     private static final ValueType UNKNOWN = ValueType.of(Object.class);
 
     private final LocalStates locals;
@@ -58,7 +58,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     }
 
     /** All permutations but the identity. */
-    private static int[][] permutations(int size) {
+    static int[][] permutations(int size) {
         List<int[]> all = new ArrayList<>();
         all.add(new int[0]);
         for (int length = 1; length <= size; length++) {
@@ -78,11 +78,13 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     }
 
     /** The number of permutations, the identity not counted. */
+    @Override
     public int size() {
         return permutations.length;
     }
 
     /** The local state with its values permuted. */
+    @Override
     public int local(int permutation, int local) {
         int[] known = moved[permutation];
         if (local >= known.length) {
@@ -104,9 +106,15 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     }
 
     /** The message with its values permuted. */
-    Object message(int permutation, Object message) {
+    @Override
+    public Object message(int permutation, Object message) {
         images.clear();
         return ofUnknownType(permutation, message);
+    }
+
+    @Override
+    public int process(int permutation, int p) {
+        return p;
     }
 
     private Object ofUnknownType(int permutation, Object message) {

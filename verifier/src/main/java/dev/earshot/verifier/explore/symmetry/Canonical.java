@@ -13,6 +13,9 @@ import java.util.Arrays;
  * @param <P> the process
  */
 public final class Canonical<P extends RoundProcess<?, ?>> {
+    private final SharedDecision decision;
+    private final ForgottenFields forgotten;
+    private final BallotRanks ballots;
     private final PhaseClocks<P> clocks;
     private final ValueSymmetry<P> values;
     private final Symmetry<P> symmetry;
@@ -23,11 +26,15 @@ public final class Canonical<P extends RoundProcess<?, ?>> {
 
     /** @param symmetry how processes are renamed, or null if they are not */
     public Canonical(SearchSpace<P> plan, Symmetry<P> symmetry) {
-        this(plan, plan.layout(), plan.clocks() == null ? null : new PhaseClocks<>(plan, plan.clocks()), symmetry);
+        this(plan, plan.layout(), true, symmetry);
     }
 
-    private Canonical(SearchSpace<P> plan, StateLayout layout, PhaseClocks<P> clocks, Symmetry<P> symmetry) {
-        this.clocks = clocks;
+    /** @param abstracts whether fields are changed besides names and values; not for states that are stored already */
+    private Canonical(SearchSpace<P> plan, StateLayout layout, boolean abstracts, Symmetry<P> symmetry) {
+        this.decision = abstracts && plan.decision() >= 0 ? new SharedDecision(plan) : null;
+        this.forgotten = abstracts && plan.forgetsFields() ? new ForgottenFields(plan) : null;
+        this.ballots = abstracts && plan.ballots() != null ? new BallotRanks(plan) : null;
+        this.clocks = abstracts && plan.clocks() != null ? new PhaseClocks<>(plan, plan.clocks()) : null;
         this.values = ValueSymmetry.of(plan, layout);
         this.symmetry = symmetry;
         this.n = plan.setup().n();
@@ -39,12 +46,17 @@ public final class Canonical<P extends RoundProcess<?, ?>> {
     /** The same for states without initial ones, whose clocks are normal already. */
     public static <P extends RoundProcess<?, ?>> Canonical<P> withoutInitials(SearchSpace<P> plan) {
         StateLayout plain = plan.layout().withoutInitials();
-        return new Canonical<>(plan, plain, null, plan.symmetric() ? new Symmetry<>(plan, plain, null) : null);
+        return new Canonical<>(plan, plain, false, plan.symmetric() ? new Symmetry<>(plan, plain, null) : null);
     }
 
     /** Whether every state stands for itself. */
     public boolean isTrivial() {
-        return clocks == null && symmetry == null && values == null;
+        return decision == null
+                && forgotten == null
+                && ballots == null
+                && clocks == null
+                && symmetry == null
+                && values == null;
     }
 
     /**
@@ -53,6 +65,15 @@ public final class Canonical<P extends RoundProcess<?, ?>> {
      * @param names receives the new names of the processes; not where values are permuted
      */
     public void make(int[] state, int[] names) {
+        if (decision != null) {
+            decision.share(state);
+        }
+        if (forgotten != null) {
+            forgotten.reset(state);
+        }
+        if (ballots != null) {
+            ballots.normalise(state);
+        }
         if (clocks != null) {
             clocks.normalise(state);
         }

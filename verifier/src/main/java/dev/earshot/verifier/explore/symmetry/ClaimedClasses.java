@@ -35,6 +35,11 @@ import java.util.Map;
 public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements InitialClasses {
     /** More outcomes of conditions than this are not looked at. */
     private static final long MOST = 20_000_000;
+    /** So many outcomes cost about as much as the analysis that may spare most of them. */
+    private static final long FEW = 20_000;
+
+    /** No outcome of a condition is written like this. */
+    private static final int END_OF_ROUND = 3;
 
     private final SearchSpace<P> plan;
     private final int n;
@@ -48,6 +53,8 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
     private int covered;
     /** Conditions are asked of the local states from this number on; the earlier ones were compared before. */
     private int first;
+    /** Whether the claims are shown to read only the fields of a process, and not its round, name or coordinator. */
+    private boolean readsFieldsOnly;
 
     /** Answers the questions about the later state: no to one of them, and yes to the others. */
     private final class Question implements GlobalView.Questions<P> {
@@ -107,7 +114,18 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
         // exact as far as it is compared
         double outcomes =
                 (double) initials.size() * covered * n * plan.roundNumbers() * plan.shifts().length * coordinators();
-        if (outcomes > MOST) {
+        if (outcomes > FEW && !readsFieldsOnly) {
+            readsFieldsOnly = plan.setup().claims().stream()
+                    .noneMatch(claim -> claim instanceof Claim.OfPair<P> pair
+                            && claim.kind() != Claim.Kind.STEP
+                            && plan.conditions().of(pair.claim()).context());
+        }
+        if ((readsFieldsOnly
+                        ? (double) initials.size()
+                                * covered
+                                * plan.rounds().order().size()
+                        : outcomes)
+                > MOST) {
             throw new GlobalView.Unanswered();
         }
         plan.deadline().work(Deadline.EXECUTION * (long) initials.size());
@@ -216,6 +234,10 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
 
     /** Notes of which processes in which local states the condition holds, in every round and for every coordinator. */
     private void look(Condition<P> condition, ByteArrayOutputStream seen) {
+        if (readsFieldsOnly) {
+            lookAtFields(condition, seen);
+            return;
+        }
         for (int c = 0; c < coordinators(); c++) {
             for (int shift : plan.shifts()) {
                 for (int round = shift; round < shift + plan.roundNumbers(); round++) {
@@ -228,9 +250,26 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
 
     private void look(Condition<P> condition, int round, ByteArrayOutputStream seen) {
         for (int p = 0; p < n; p++) {
-            for (int local = first; local < covered; local++) {
-                seen.write(value(condition, pool.process(round, p, local)));
+            look(condition, round, p, seen);
+        }
+    }
+
+    /** The same for a condition that can tell processes apart only by looking them up in the initial state. */
+    private void lookAtFields(Condition<P> condition, ByteArrayOutputStream seen) {
+        // the outcomes are the same in all rounds, but which fields are live is recorded for each round of the phase
+        for (int round = 0; round < plan.rounds().order().size(); round++) {
+            int lookUps = initial.lookUps();
+            look(condition, round, 0, seen);
+            for (int p = 1; p < n && lookUps != initial.lookUps(); p++) {
+                look(condition, round, p, seen);
             }
+            seen.write(END_OF_ROUND);
+        }
+    }
+
+    private void look(Condition<P> condition, int round, int p, ByteArrayOutputStream seen) {
+        for (int local = first; local < covered; local++) {
+            seen.write(value(condition, pool.process(round, p, local)));
         }
     }
 

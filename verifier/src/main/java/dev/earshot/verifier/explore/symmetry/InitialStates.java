@@ -14,6 +14,7 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.GlobalView;
 import dev.earshot.verifier.explore.step.LocalStep;
+import dev.earshot.verifier.explore.step.Permutations;
 import dev.earshot.verifier.explore.step.Pool;
 import dev.earshot.verifier.explore.step.ValuePermutations;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * All initial states: every assignment of inputs that satisfies the {@code given} conditions, for every coordinator of
@@ -144,6 +146,9 @@ public final class InitialStates {
         }
         int choices = plan.kept().several().map(table -> table.choices(0)).orElse(layout.coordinator() >= 0 ? n : 1);
         int[] first = null;
+        if (plan.permutesNames()) {
+            tryNames(plan, step);
+        }
         for (int c = 0; c < choices; c++) {
             if (layout.coordinator() >= 0) {
                 state[layout.coordinator()] = c;
@@ -218,6 +223,40 @@ public final class InitialStates {
                         throw Refinement.valuesApart("init");
                     }
                 }
+            }
+        }
+    }
+
+    /** Runs {@code init} with each two processes exchanged. That covers all renamings, since it starts from every name. */
+    private static <P extends RoundProcess<?, ?>> void tryNames(SearchSpace<P> plan, LocalStep<P> step) {
+        int n = plan.setup().n();
+        Permutations names = Permutations.of(plan);
+        for (int k = 0; k < names.size(); k++) {
+            int permutation = k;
+            if (IntStream.range(0, n)
+                            .filter(p -> names.process(permutation, p) != p)
+                            .count()
+                    != 2) {
+                continue;
+            }
+            for (int c = plan.layout().coordinator() < 0 ? -1 : 0;
+                    c < (plan.layout().coordinator() < 0 ? 0 : n);
+                    c++) {
+                for (int p = 0; p < n; p++) {
+                    tryName(plan, step, names, k, c, p);
+                }
+            }
+        }
+    }
+
+    private static <P extends RoundProcess<?, ?>> void tryName(
+            SearchSpace<P> plan, LocalStep<P> step, Permutations names, int k, int coordinator, int p) {
+        for (Object input : plan.setup().domain()) {
+            Set<Integer> renamed = new HashSet<>();
+            step.initial(p, input, coordinator).keySet().forEach(local -> renamed.add(names.local(k, local)));
+            if (!renamed.equals(step.initial(names.process(k, p), input, names.process(k, coordinator))
+                    .keySet())) {
+                throw Refinement.valuesApart("init");
             }
         }
     }

@@ -5,11 +5,8 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
-import dev.earshot.verifier.explore.state.VectorTable;
 import dev.earshot.verifier.independence.TimestampAbstraction;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -30,11 +27,12 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     private final LocalStates locals;
     private final TimestampAbstraction clocks;
     private final int canonical;
-    private final List<int[]> timestamps = new ArrayList<>();
+    /** By local state; null where they are not known. */
+    private int[][] timestamps = new int[64][];
+
     private final int[] values;
     private final int[] key;
-    private final VectorTable keys;
-    private int[] moved = new int[64];
+    private final MovedLocals moves;
 
     /** Thrown where a field holds what cannot be the number of a phase. */
     public static final class NotAClock extends RuntimeException {
@@ -53,8 +51,8 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         this.clocks = clocks;
         this.canonical = clocks.canonical(n);
         this.values = new int[canonical - clocks.recent() - clocks.early()];
-        this.keys = new VectorTable(values.length + 3);
-        this.key = new int[values.length + 3];
+        this.key = new int[values.length + 1];
+        this.moves = new MovedLocals(layout, key.length);
     }
 
     /** Moves a state to its fixed phase. */
@@ -71,11 +69,10 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         }
         Arrays.fill(key, 0);
         key[0] = now;
-        key[2] = distinct;
-        System.arraycopy(values, 0, key, 3, distinct);
-        for (int p = 0; p < n; p++) {
-            state[layout.locals() + p] = moved(now, phase, state[layout.locals() + p], distinct);
+        for (int i = 0; i < distinct; i++) {
+            key[i + 1] = values[i] - clocks.early();
         }
+        moves.move(state, key, local -> moved(now, phase, local, distinct));
         state[StateLayout.ROUND] = phase * perPhase + round % perPhase;
     }
 
@@ -105,18 +102,18 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
 
     /** The phases in a local state that can move. */
     private int[] timestamps(int local) {
-        while (timestamps.size() <= local) {
-            timestamps.add(null);
+        if (local >= timestamps.length) {
+            timestamps = Arrays.copyOf(timestamps, 2 * local);
         }
-        if (timestamps.get(local) == null) {
+        if (timestamps[local] == null) {
             IntStream.Builder found = IntStream.builder();
             changed(local, value -> {
                 found.add((int) value);
                 return value;
             });
-            timestamps.set(local, found.build().toArray());
+            timestamps[local] = found.build().toArray();
         }
-        return timestamps.get(local);
+        return timestamps[local];
     }
 
     private Object[] changed(int local, LongUnaryOperator change) {
@@ -156,19 +153,10 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     }
 
     private int moved(int now, int phase, int local, int distinct) {
-        key[1] = local;
-        int added = keys.add(key);
-        if (added < 0) {
-            return moved[~added];
-        }
-        if (added == moved.length) {
-            moved = Arrays.copyOf(moved, 2 * added);
-        }
-        moved[added] = locals.id(changed(
+        return locals.id(changed(
                 local,
                 value -> value > now - clocks.recent()
                         ? value - now + phase
                         : clocks.early() + 1 + Arrays.binarySearch(values, 0, distinct, (int) value)));
-        return moved[added];
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * Renaming of processes. Unless the code cannot name a process at all, every local situation that a search meets is run
- * under all renamings, and so is every claim if anything can name a process by its number. If the outcome differs, the
+ * under all renamings, or in all orders of its messages where a renaming changes nothing else, and so is every claim if anything can name a process by its number. If the outcome differs, the
  * search starts again without symmetry. One per thread.
  *
  * @param <P> the process
@@ -26,6 +26,7 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
     private final Setup<P> setup;
     private final boolean triesNames;
     private final boolean triesClaims;
+    private final boolean triesOrders;
     private final SenderOrder order;
     private final int n;
     private final StateLayout layout;
@@ -43,6 +44,7 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
         this.setup = plan.setup();
         this.triesNames = plan.triesNames();
         this.triesClaims = plan.triesClaims();
+        this.triesOrders = plan.triesOrders();
         this.order = plan.order();
         this.n = setup.n();
         this.layout = layout;
@@ -68,7 +70,7 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
 
     private List<int[]> allNames() {
         List<int[]> made = new ArrayList<>();
-        if (triesNames || triesClaims) {
+        if (triesNames && !triesOrders || triesClaims) {
             permute(new int[n], 0, 0, made);
         }
         return made;
@@ -192,13 +194,17 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
         if (checkedUpdates.add(checkKey) < 0) {
             return;
         }
+        if (triesOrders
+                && !step.isAlikeInEveryOrder(at.round(), at.coordinator(), at.p(), at.local(), mailbox, outcome)) {
+            throw unlikeUpdate(at.round());
+        }
         for (int[] names : renamings) {
             for (int i = 0; i < n; i++) {
                 renamed[names[i]] = mailbox[i];
             }
             int coordinator = at.coordinator() < 0 ? -1 : names[at.coordinator()];
             if (step.update(at.round(), coordinator, names[at.p()], at.local(), renamed, 0) != outcome) {
-                throw order == SenderOrder.OF_RUNS_SO_FAR ? byOrder(at.round()) : unlike(at.round(), "update");
+                throw unlikeUpdate(at.round());
             }
         }
     }
@@ -247,6 +253,10 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
             relative[place] = message;
         }
         return relative;
+    }
+
+    private Refinement unlikeUpdate(int round) {
+        return order == SenderOrder.OF_RUNS_SO_FAR ? byOrder(round) : unlike(round, "update");
     }
 
     private Refinement byOrder(int round) {
