@@ -470,27 +470,34 @@ public final class Mailbox<M> implements Iterable<M> {
      * @throws NoSuchElementException if nothing was heard
      */
     public M smallestMostOften() {
-        noteOrder(bySender);
-        M best = null;
-        int bestCount = 0;
+        return mostOften("smallestMostOften()", bySender);
+    }
+
+    /**
+     * The smallest, in natural order, of the values that are read from most messages.
+     *
+     * @throws NoSuchElementException if nothing was heard
+     * @throws NullPointerException if one of the values is null
+     * @since 0.7.0
+     */
+    public <K extends Comparable<K>> K smallestMostOften(Term<M, K> term) {
+        String operation = "smallestMostOften(term)";
+        Object[] keys = new Object[bySender.length];
         for (int q = 0; q < bySender.length; q++) {
-            M candidate = at(q);
-            if (candidate == null || candidate.equals(best)) {
-                continue;
-            }
-            int count = countOf(candidate);
-            if (count > bestCount || count == bestCount && compare(candidate, best) < 0) {
-                best = candidate;
-                bestCount = count;
-                if (2 * count > size) {
-                    break;
-                }
+            if (bySender[q] != null) {
+                keys[q] = ordered(operation, q, term);
             }
         }
-        if (best == null) {
-            throw empty("smallestMostOften()");
+        return mostOften(operation, keys);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <K> K mostOften(String operation, Object[] values) {
+        noteOrder(values);
+        if (size == 0) {
+            throw empty(operation);
         }
-        return best;
+        return (K) Plurality.smallestOf(values, size);
     }
 
     /**

@@ -222,7 +222,7 @@ class MailboxTest {
     void the_smallest_of_the_most_frequent_values_does_what_a_table_of_counts_does() {
         for (int seed = 0; seed < 3000; seed++) {
             Random random = new Random(seed);
-            int n = 1 + random.nextInt(9);
+            int n = 1 + random.nextInt(seed % 10 == 0 ? 90 : 9);
             Incoming<Integer> slots = new Incoming<>(n);
             Map<Integer, Integer> counts = new HashMap<>();
             for (int q = 0; q < n; q++) {
@@ -243,6 +243,24 @@ class MailboxTest {
                         .isEqualTo(expected);
             }
         }
+    }
+
+    @Test
+    void the_most_frequent_key_need_not_be_that_of_the_most_frequent_message() {
+        Incoming<String> slots = new Incoming<>(8);
+        List<String> messages = List.of("x", "x", "abc", "de", "fgh", "ij", "klm");
+        for (int q = 0; q < messages.size(); q++) {
+            slots.put(q + 1, messages.get(q));
+        }
+        Mailbox<String> in = slots.mailbox();
+
+        assertThat(in.smallestMostOften(String::length)).isEqualTo(3);
+        assertThat(in.where(m -> !m.equals("abc")).smallestMostOften(String::length))
+                .isEqualTo(1);
+        assertThatThrownBy(() -> in.smallestMostOften(m -> (Integer) null))
+                .isInstanceOf(NullPointerException.class)
+                .hasMessage(
+                        "smallestMostOften(term): the value read from the message of p1 is null, which has no order");
     }
 
     @Test
@@ -276,6 +294,7 @@ class MailboxTest {
                 new Undefined("max()", in -> in.max()),
                 new Undefined("min(term)", in -> in.min(m -> m)),
                 new Undefined("max(term)", in -> in.max(m -> m)),
+                new Undefined("smallestMostOften(term)", in -> in.smallestMostOften(m -> m)),
                 new Undefined("maxBy(key)", in -> in.maxBy(m -> m)),
                 new Undefined("maxBy(key, second)", in -> in.maxBy(m -> m, m -> m)),
                 new Undefined("intersection(term)", in -> in.intersection(m -> PidSet.empty())),

@@ -107,8 +107,8 @@ class RefusalAdviceTest {
 
         assertThat(sentences).anyMatch(text -> text.contains("use sendEach(q -> …)"));
         assertThat(sentences.stream().flatMap(text -> unknown(text).stream())).isEmpty();
-        assertThat(unknown("use smallestMostOften(m -> m.x), maxBy(key) or sumOf"))
-                .containsExactly("smallestMostOften(m -> m.x)", "sumOf");
+        assertThat(unknown("use countOf(m, other), maxBy(key) or sumOf"))
+                .containsExactly("countOf(m, other)", "sumOf");
     }
 
     record Vote(int x) implements Comparable<Vote> {
@@ -170,6 +170,7 @@ class RefusalAdviceTest {
             x = in.max(Vote::x);
             x = in.smallest(1, Vote::x);
             x = in.maxBy(Vote::x, Vote::x).x();
+            x = in.smallestMostOften(Vote::x);
         }
     }
 
@@ -183,7 +184,7 @@ class RefusalAdviceTest {
                 .containsExactly(
                         "smallest" + why + "give it a function that reads one",
                         "maxBy" + why + "let the second key be one",
-                        "smallestMostOften" + why + "let the round send one");
+                        "smallestMostOften" + why + "give it a function that reads one");
         assertThat(Reader.create().read(Protocol.of(Advised::new)).refusals()).isEmpty();
     }
 }

@@ -73,6 +73,7 @@ final class MailboxMeanings {
         table.add(mailbox, "min(Term)", call -> extreme(call, Kind.MIN));
         table.add(mailbox, "max(Term)", call -> extreme(call, Kind.MAX));
         table.add(mailbox, "smallestMostOften()", call -> extreme(call, Kind.SMALLEST_MOST_OFTEN));
+        table.add(mailbox, "smallestMostOften(Term)", call -> extreme(call, Kind.SMALLEST_MOST_OFTEN));
         table.add(mailbox, "smallest(int)", MailboxMeanings::smallest);
         table.add(mailbox, "smallest(int, Term)", MailboxMeanings::smallest);
         table.add(mailbox, "maxBy(IntTerm)", call -> largest(call, IntTerm.class));
@@ -286,9 +287,8 @@ final class MailboxMeanings {
         if (datum instanceof Datum.Atom atom && Sort.isOrdered(atom.term().sort())) {
             return atom;
         }
-        String instead = call.name().equals("smallestMostOften")
-                ? "let the round send one"
-                : call.name().equals("maxBy") ? "let the second key be one" : "give it a function that reads one";
+        String instead =
+                call.name().equals("maxBy") ? "let the second key be one" : "give it a function that reads one";
         throw call.refusal(call.name() + " compares " + Describe.kind(datum)
                 + "; only numbers, enums and values have an order here: " + instead);
     }
