@@ -255,7 +255,7 @@ public final class ComposedPhase {
             Map<ByteBuffer, Function> defined = new HashMap<>();
             defined.put(fingerprint(Vocabulary.aliveStep(round)), Vocabulary.ALIVE_AFTER);
             for (MailboxOperator operator : round.operators()) {
-                MailboxAxioms.of(operator)
+                MailboxAxioms.of(operator, round.operators())
                         .forEach(axiom -> defined.put(fingerprint(axiom.formula()), operator.function()));
             }
             return defined;

@@ -167,7 +167,8 @@ public final class Premises {
         return operators.computeIfAbsent(
                 round,
                 it -> relation(it).operators().stream()
-                        .flatMap(operator -> MailboxAxioms.of(operator).stream())
+                        .flatMap(operator ->
+                                MailboxAxioms.of(operator, relation(it).operators()).stream())
                         .toList());
     }
 

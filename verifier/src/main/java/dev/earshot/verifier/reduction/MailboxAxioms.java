@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.normal.PluralityRecogniser;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +33,11 @@ import java.util.List;
 @Internal
 public final class MailboxAxioms {
     private MailboxAxioms() {}
+
+    /** The axioms of one operator among those of its round, which may make it the most frequent value. */
+    public static List<Labelled> of(MailboxOperator operator, List<MailboxOperator> ofRound) {
+        return of(PluralityRecogniser.restated(operator, ofRound));
+    }
 
     /** The axioms of one operator, each true of what the operation returns in Java. */
     public static List<Labelled> of(MailboxOperator operator) {

@@ -107,8 +107,7 @@ class RefusalAdviceTest {
 
         assertThat(sentences).anyMatch(text -> text.contains("use sendEach(q -> …)"));
         assertThat(sentences.stream().flatMap(text -> unknown(text).stream())).isEmpty();
-        assertThat(unknown("use countOf(m, other), maxBy(key) or sumOf"))
-                .containsExactly("countOf(m, other)", "sumOf");
+        assertThat(unknown("use countOf(m, other), maxBy(key) or sumOf")).containsExactly("countOf(m, other)", "sumOf");
     }
 
     record Vote(int x) implements Comparable<Vote> {
