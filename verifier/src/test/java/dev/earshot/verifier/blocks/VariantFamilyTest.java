@@ -90,7 +90,7 @@ class VariantFamilyTest {
     @Test
     @Tag("heavy")
     void a_verification_refutes_a_variant_of_each_shape() throws Exception {
-        List<Variant> variants = VariantGenerator.pairs(3, 5).stream()
+        List<Variant> variants = VariantGenerator.pairs(3, VariantShape.values().length).stream()
                 .map(VariantGenerator.Pair::unsafe)
                 .toList();
         try (CompiledFamily family = new CompiledFamily(folder, variants)) {

@@ -49,9 +49,10 @@ record ExhaustiveOracle(VariantShape shape, int n, int pick, int decide) {
         List<Local> before = state.processes();
         Set<List<Local>> adopted = new HashSet<>();
         switch (shape) {
-            case ONE_THIRD_RULE, ADOPT_THEN_DECIDE -> adopted.addAll(adopting(before, picked(before), phase));
+            case ONE_THIRD_RULE, ADOPT_THEN_DECIDE, SAME_OR_MOST, LATEST_MOST ->
+                adopted.addAll(adopting(before, picked(before), phase));
             // the coordinator picks one value
-            case SHORT_LAST_VOTING, LAST_VOTING -> {
+            case SHORT_LAST_VOTING, LAST_VOTING, FAST_THEN_CLASSIC -> {
                 adopted.add(before);
                 picked(before).forEach(value -> adopted.addAll(adopting(before, Set.of(value), phase)));
             }
@@ -65,7 +66,12 @@ record ExhaustiveOracle(VariantShape shape, int n, int pick, int decide) {
         for (List<Local> after : adopted) {
             List<Local> voters = shape == VariantShape.ONE_THIRD_RULE ? before : those(after, it -> it.ts() == phase);
             int decided = state.decided();
-            for (int value : heldBy(voters, Local::x, decide)) {
+            boolean hasFastRound = shape == VariantShape.FAST_THEN_CLASSIC;
+            Set<Integer> values = heldBy(voters, Local::x, hasFastRound ? n - pick + 1 : decide);
+            if (hasFastRound && phase == 1) {
+                values.addAll(heldBy(before, Local::x, decide));
+            }
+            for (int value : values) {
                 decided |= 1 << value;
             }
             successors.add(new State(after, decided));
@@ -83,14 +89,29 @@ record ExhaustiveOracle(VariantShape shape, int n, int pick, int decide) {
                     mailbox.add(senders.get(q));
                 }
             }
-            if (mailbox.size() >= pick && shape.weight == 2) {
-                values.add(2 * those(mailbox, it -> it.x() == 1).size() > mailbox.size() ? 1 : 0);
-            } else if (mailbox.size() >= pick) {
-                int latest = mailbox.stream().mapToInt(Local::ts).max().orElseThrow();
-                those(mailbox, it -> it.ts() == latest).forEach(it -> values.add(it.x()));
+            if (shape == VariantShape.SAME_OR_MOST && mailbox.size() > n - decide) {
+                values.addAll(heldBy(mailbox, Local::x, mailbox.size()));
+            }
+            if (mailbox.size() >= pick) {
+                values.addAll(pickedFrom(mailbox));
             }
         }
         return values;
+    }
+
+    private List<Integer> pickedFrom(List<Local> mailbox) {
+        int latest = mailbox.stream().mapToInt(Local::ts).max().orElseThrow();
+        List<Local> recent = those(mailbox, it -> it.ts() == latest);
+        return switch (shape) {
+            case ONE_THIRD_RULE, ADOPT_THEN_DECIDE, SAME_OR_MOST -> List.of(mostFrequent(mailbox));
+            case LATEST_MOST, FAST_THEN_CLASSIC -> List.of(mostFrequent(recent));
+            case SHORT_LAST_VOTING, LAST_VOTING, NEW_ALGORITHM ->
+                recent.stream().map(Local::x).toList();
+        };
+    }
+
+    private static int mostFrequent(List<Local> messages) {
+        return 2 * those(messages, it -> it.x() == 1).size() > messages.size() ? 1 : 0;
     }
 
     private Set<List<Local>> picking(List<Local> processes) {

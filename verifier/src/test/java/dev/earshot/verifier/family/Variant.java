@@ -15,7 +15,7 @@ public record Variant(String name, VariantShape shape, Quorums quorums) {
     /** The largest group in which a generated variant fails first. */
     public static final int LATEST_FAILURE = 30;
 
-    private static final Pattern TEST = Pattern.compile("(PICKS|DECIDES)\\((in\\.\\w+\\(\\w*\\))\\)");
+    private static final Pattern TEST = Pattern.compile("(PICKS|DECIDES)\\((in\\.\\w+\\(\\w*\\)|\\w+)\\)");
 
     private static final String PARAMETERS = """
             @Parameter("the quorum to pick") final int q1;

@@ -34,12 +34,12 @@ class VariantGeneratorTest {
 
     @Test
     void the_pairs_of_a_seed_lie_on_both_sides_of_the_boundary() {
-        List<Pair> pairs = VariantGenerator.pairs(1, 5);
+        List<Pair> pairs = VariantGenerator.pairs(1, 8);
 
         assertThat(pairs.stream().map(pair -> pair.unsafe().firstFailure().orElseThrow()))
-                .containsExactly(30, 23, 16, 9, 2);
+                .containsExactly(30, 26, 22, 18, 14, 10, 6, 2);
         assertThat(pairs.stream().map(pair -> pair.unsafe().shape())).containsExactlyInAnyOrder(VariantShape.values());
         assertThat(pairs).allMatch(pair -> pair.safe().firstFailure().isEmpty());
-        assertThat(VariantGenerator.pairs(1, 5)).isEqualTo(pairs);
+        assertThat(VariantGenerator.pairs(1, 8)).isEqualTo(pairs);
     }
 }

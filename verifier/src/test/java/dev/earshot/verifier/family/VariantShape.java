@@ -74,7 +74,66 @@ public enum VariantShape {
                     }
                 }
             }
-            """ + Parts.ALL_COUNT);
+            """ + Parts.ALL_COUNT),
+
+    /** A smaller mailbox suffices if it is unanimous, and meets every quorum to decide. */
+    SAME_OR_MOST(2, false, "int ts;", "Adopt Decide", """
+            final class Adopt extends Round<Integer> {
+                @Override public void send(Outbox<Integer> out) { out.broadcast(x); }
+                @Override public void update(Mailbox<Integer> in) {
+                    int silent = n() - in.size();
+                    if (!in.isEmpty() && in.min().equals(in.max()) && !(DECIDES(silent))) {
+                        x = in.min();
+                        ts = phase() + 1;
+                    } else if (PICKS(in.size())) {
+                        x = in.smallestMostOften();
+                        ts = phase() + 1;
+                    }
+                }
+            }
+            """ + Parts.ALL_TALLY),
+
+    /** Without a coordinator: all adopt the most frequent of the latest values. */
+    LATEST_MOST(2, false, "record Stamped(int x, int ts) {} int ts;", "Adopt Decide", """
+            final class Adopt extends Round<Stamped> {
+                @Override public void send(Outbox<Stamped> out) { out.broadcast(new Stamped(x, ts)); }
+                @Override public void update(Mailbox<Stamped> in) {
+                    if (PICKS(in.size())) {
+                        int latest = in.maxBy(Stamped::ts).ts();
+                        x = in.where(m -> m.ts() == latest).smallestMostOften(Stamped::x);
+                        ts = phase() + 1;
+                    }
+                }
+            }
+            """ + Parts.ALL_TALLY),
+
+    /** The quorum to decide is that of a fast round in the first phase. A classic quorum meets every quorum to pick. */
+    FAST_THEN_CLASSIC(2, true, Parts.STAMPED, "Fast Collect Propose Decide", """
+            final class Fast extends Round<Integer> {
+                @Override public void send(Outbox<Integer> out) { if (phase() == 0) out.broadcast(x); }
+                @Override public void update(Mailbox<Integer> in) {
+                    if (in.exists(v -> DECIDES(in.countOf(v)))) decide(in.any(v -> DECIDES(in.countOf(v))));
+                }
+            }
+            final class Collect extends Round<Stamped> {
+                @Override public void send(Outbox<Stamped> out) { out.send(coord(), new Stamped(x, ts)); }
+                @Override public void update(Mailbox<Stamped> in) {
+                    if (id() == coord() && PICKS(in.size())) {
+                        int latest = in.maxBy(Stamped::ts).ts();
+                        vote = Optional.of(in.where(m -> m.ts() == latest).smallestMostOften(Stamped::x));
+                    }
+                }
+            }
+            """ + Parts.PROPOSE + """
+            final class Decide extends Round<Integer> {
+                @Override public void send(Outbox<Integer> out) { if (ts == phase() + 1) out.broadcast(x); }
+                @Override public void update(Mailbox<Integer> in) {
+                    int silent = n() - in.size();
+                    if (!in.isEmpty() && !(PICKS(silent))) decide(in.any());
+                    vote = Optional.empty();
+                }
+            }
+            """);
 
     /** The weight of the deciding quorum in the condition of safety, {@code pick + weight * decide > weight * n}. */
     final int weight;
@@ -97,13 +156,32 @@ public enum VariantShape {
     /** Whether two values can be decided with these quorums, each from 1 to n. {@link ExhaustiveOracle} checks this rule. */
     public boolean isUnsafe(int n, int pick, int decide) {
         // who must hear of all to adopt can only follow the majority
-        boolean followsMajority = this == ADOPT_THEN_DECIDE && pick == n;
+        boolean followsMajority =
+                (this == ADOPT_THEN_DECIDE || this == SAME_OR_MOST || this == LATEST_MOST) && pick == n;
         return pick + weight * decide <= weight * n && !followsMajority;
     }
 
     private static final class Parts {
         static final String STAMPED =
                 "record Stamped(int x, int ts) {} int ts; Optional<Integer> vote = Optional.empty();";
+
+        static final String PROPOSE = """
+                final class Propose extends Round<Integer> {
+                    @Override public void send(Outbox<Integer> out) { if (vote.isPresent()) out.broadcast(vote.get()); }
+                    @Override public void update(Mailbox<Integer> in) {
+                        if (in.has(coord())) { x = in.from(coord()); ts = phase() + 1; }
+                    }
+                }
+                """;
+
+        static final String ALL_TALLY = """
+                final class Decide extends Round<Integer> {
+                    @Override public void send(Outbox<Integer> out) { if (ts == phase() + 1) out.broadcast(x); }
+                    @Override public void update(Mailbox<Integer> in) {
+                        if (in.exists(v -> DECIDES(in.countOf(v)))) decide(in.any(v -> DECIDES(in.countOf(v))));
+                    }
+                }
+                """;
 
         static final String COORDINATED = """
                 final class Collect extends Round<Stamped> {
@@ -115,13 +193,7 @@ public enum VariantShape {
                         }
                     }
                 }
-                final class Propose extends Round<Integer> {
-                    @Override public void send(Outbox<Integer> out) { if (vote.isPresent()) out.broadcast(vote.get()); }
-                    @Override public void update(Mailbox<Integer> in) {
-                        if (in.has(coord())) { x = in.from(coord()); ts = phase() + 1; }
-                    }
-                }
-                """;
+                """ + PROPOSE;
 
         static final String ALL_COUNT = """
                 final class Decide extends Round<Integer> {
