@@ -70,6 +70,7 @@ public final class InstanceSearch {
         Valuation valuation = new Valuation(problem, instances, model, agenda);
         Justification justification = new Justification(problem, instances, valuation, agenda);
         problem.roots.forEach(root -> justification.follow(root, Binding.NONE));
+        problem.remote.forEach(root -> agenda.at(Costs.OFF_TOPIC, () -> justification.follow(root, Binding.NONE)));
         Map<Instance, Term> added = new LinkedHashMap<>();
         Map<Instance, Integer> lacking = agenda.run();
         List<Instance> refuting = exact.against(justification, valuation);

@@ -45,6 +45,9 @@ final class Problem {
     /** The formulas of those that a model must justify, which leaves out the definitions. The goal is the first. */
     final List<Term> roots = new ArrayList<>();
 
+    /** Further roots, which speak of the initial state although the goal does not. Their witnesses seldom help. */
+    final List<Term> remote = new ArrayList<>();
+
     /** The names in the goal and in definitions. */
     private final Set<Function> central = new HashSet<>();
 
@@ -71,6 +74,8 @@ final class Problem {
                 collect(named, central, any -> true);
             } else if (definitions.isDefining(formulas.get(i))) {
                 collect(named, central, any -> true);
+            } else if (isOfStart(formulas.get(i)) && !isOfStart(plain.goal().formula())) {
+                remote.add(named);
             } else {
                 roots.add(named);
                 collect(named, constrained, it -> roles.reception(it.name()) == null);
@@ -88,6 +93,10 @@ final class Problem {
             given.add(size);
             roots.add(size.formula());
         }
+    }
+
+    private static boolean isOfStart(Term formula) {
+        return Rewriting.functions(formula).stream().anyMatch(it -> it.role() == Role.INITIAL);
     }
 
     ValueKinds kinds() {
