@@ -71,7 +71,12 @@ class MembersTest {
                 await(log, status -> !status.members().get(2).reachable());
             }
 
-            assertThat(failure(logs.get(0).remove("p1"))).hasMessageContaining("would stop the log");
+            assertThat(failure(logs.get(0).remove("p1")))
+                    .hasMessage(
+                            "taking the vote of p1 would stop the log, because no majority of the other voters would"
+                                    + " be up; first start or remove p2");
+            assertThat(failure(logs.get(1).handOver("p2")))
+                    .hasMessage("p2 is down, so it cannot lead; start it, or choose another voter");
             assertThat(failure(logs.get(1).handOver("p2")).reason()).isEqualTo(LogException.Reason.REFUSED);
             logs.get(1).remove("p2").join();
             assertThat(logs.get(1).status().members()).hasSize(2);

@@ -6,7 +6,8 @@ import dev.earshot.runtime.codec.Codec;
 /**
  * An operator's change of the configuration.
  *
- * @param address of a member that is added; empty keeps the address of one that has a seat
+ * @param address of a member that is added; empty keeps the address of one that has a seat. In a withheld change it is
+ *     the reason, or empty before 0.7.0.
  */
 public record MembershipChange(Kind kind, String name, String address) {
     private static final Codec<MembershipChange> CODEC = Codec.of(MembershipChange.class);
@@ -20,7 +21,7 @@ public record MembershipChange(Kind kind, String name, String address) {
         REMOVE,
         /** Hands over to a voter. */
         LEAD,
-        /** Changes nothing. The leader puts it in the place of a change that would leave the log without a quorum. */
+        /** Changes nothing. The leader puts it in the place of a change that would stop the log. */
         WITHHELD
     }
 

@@ -91,12 +91,15 @@ final class CatchUpFetcher {
             behindAt = state.slot;
             behindSince = host.now();
         }
-        long wait = host.settings.retry() << Math.min(unanswered + 1, 3);
+        // while the answer is arriving, each repeat would put all its small slots on the slow link again
+        boolean isSlow = source.contact.transit.isSlow(host.now());
+        long wait = Math.max(
+                host.settings.retry() << Math.min(unanswered + 1, 3), isSlow ? host.settings.patience() / 4 : 0);
         if ((takesPart && host.now() - behindSince < host.settings.retry())
                 || (source == asked && host.now() - askedAt < wait)) {
             return;
         }
-        unanswered = source == asked && !source.contact.transit.isSlow(host.now()) ? unanswered + 1 : 0;
+        unanswered = source == asked && !isSlow ? unanswered + 1 : 0;
         if (unanswered > MOST_UNANSWERED) {
             unanswered = 0;
             source = after(source);

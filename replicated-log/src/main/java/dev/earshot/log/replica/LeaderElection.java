@@ -2,10 +2,7 @@ package dev.earshot.log.replica;
 
 import dev.earshot.log.data.ConfiguredMember;
 import dev.earshot.log.data.LogLimits;
-import dev.earshot.log.data.MembershipChange;
-import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.message.LogMessage;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * was paused or is cut off disturbs nobody.
  */
 final class LeaderElection {
+    /** Two timeouts. Ticks are counted, so that a pause of this member does not count against the leader. */
+    private static final int MOST_TICKS_BEHIND = 16;
+
     private record Canvass(long at, Set<String> supporters) {}
 
     private final ReplicaHost host;
@@ -28,8 +28,10 @@ final class LeaderElection {
     /** The open canvasses by their nonces. On a long link, several more begin before one is answered. */
     private final Map<Long, Canvass> canvasses = new HashMap<>();
 
-    /** The voters whose removal or demotion this member has proposed, each with the last slot that can hold it. */
-    private final Map<String, Long> leaving = new HashMap<>();
+    /** The driver at the last tick, and for how many ticks it has been more than a window behind this member. */
+    private @Nullable ConfiguredMember watched;
+
+    private int ticksBehind;
 
     /** The driver that the present attempt is to replace. */
     private @Nullable ConfiguredMember missed;
@@ -69,42 +71,7 @@ final class LeaderElection {
         return peer.contact.reachable && peer.holds(seat);
     }
 
-    /**
-     * The chunk, without the changes that would stop the log because members are down at present. Those of earlier
-     * chunks may or may not be decided, so it assumes the worst: voters that are up leave, and those that are down stay.
-     */
-    RequestChunk vetted(RequestChunk chunk) {
-        if (chunk.kind() != RequestChunk.Kind.CHANGE) {
-            return chunk;
-        }
-        List<ConfiguredMember> voters =
-                new ArrayList<>(state.membership.latest().voters());
-        leaving.values().removeIf(last -> last <= state.slot);
-        byte[][] changes = chunk.commands().clone();
-        for (int i = 0; i < changes.length; i++) {
-            MembershipChange change = MembershipChange.of(changes[i]);
-            ConfiguredMember seat = state.membership.latest().config().seat(change.name());
-            List<ConfiguredMember> others = voters.stream()
-                    .filter(it -> !it.equals(seat) && !(leaving.containsKey(it.name()) && isUp(it)))
-                    .toList();
-            if (seat == null || !voters.contains(seat) || others.isEmpty()) {
-                continue;
-            }
-            long up = others.stream().filter(this::isUp).count();
-            boolean leaves =
-                    change.kind() == MembershipChange.Kind.REMOVE || change.kind() == MembershipChange.Kind.LEARNER;
-            if ((leaves && 2 * up <= others.size()) || (change.kind() == MembershipChange.Kind.LEAD && !isUp(seat))) {
-                changes[i] = new MembershipChange(MembershipChange.Kind.WITHHELD, change.name(), "").bytes();
-            } else if (leaves) {
-                voters.remove(seat);
-                leaving.put(seat.name(), state.slot + LogLimits.WINDOW);
-            }
-        }
-        return RequestChunk.of(
-                chunk.session(), chunk.born(), chunk.number(), chunk.acknowledged(), chunk.kind(), changes);
-    }
-
-    private boolean isUp(ConfiguredMember seat) {
+    boolean isUp(ConfiguredMember seat) {
         return isSelf(seat) || (isReached(seat) && !peers.get(seat.name()).absent);
     }
 
@@ -113,7 +80,16 @@ final class LeaderElection {
         if (isSelf(seat)) {
             return isQuorate();
         }
-        return isReached(seat) && !peers.get(seat.name()).absent && peers.get(seat.name()).quorate;
+        boolean lags = ticksBehind > MOST_TICKS_BEHIND && seat.equals(watched);
+        return isUp(seat) && peers.get(seat.name()).quorate && !lags;
+    }
+
+    /** Only a member that was given the leadership can be so far behind, and it may not even know that it leads. */
+    private void watch(ConfiguredMember driver) {
+        long commit = driver.name().equals(host.name) ? state.slot : peers.get(driver.name()).commit;
+        boolean isBehind = commit >= 0 && commit < state.slot - LogLimits.WINDOW;
+        ticksBehind = isBehind && driver.equals(watched) ? ticksBehind + 1 : 0;
+        watched = driver;
     }
 
     /** Whether this member is to drive the open slots, as the leader or as a candidate. */
@@ -130,6 +106,7 @@ final class LeaderElection {
     /** Canvasses if that is due, and says whether the leader is missed. */
     boolean tick() {
         ConfiguredMember driver = state.membership.driver();
+        watch(driver);
         int rank = state.membership.head().process(host.name, host.disk);
         if (rank < 0 || isSelf(driver) || isAble(driver)) {
             missed = null;

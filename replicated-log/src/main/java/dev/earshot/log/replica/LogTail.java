@@ -48,6 +48,19 @@ final class LogTail {
         return first + values.size() - 1;
     }
 
+    /** The earliest slot after which all are kept, and weigh no more than this together. */
+    long slotBeforeLast(long most) {
+        long slot = last();
+        long weight = 0;
+        for (Iterator<LogBatch> each = values.descendingIterator(); each.hasNext(); slot--) {
+            weight += each.next().weight();
+            if (weight > most) {
+                break;
+            }
+        }
+        return slot;
+    }
+
     void add(LogBatch value) {
         values.add(value);
         count(value, 1);

@@ -35,7 +35,7 @@ final class ProposalQueue {
     private final ReplicaHost host;
     private final ReplicatedState state;
     private final LogClock clock;
-    private final LeaderElection election;
+    private final ChangeVetter changes;
     private final ArrayDeque<LogMessage.Submit> chunks = new ArrayDeque<>();
     private final Set<Key> keys = new HashSet<>();
     private final Set<BatchItem.MemberJoined> seated = new LinkedHashSet<>();
@@ -50,24 +50,42 @@ final class ProposalQueue {
     private long nonce;
     private long dueAt;
 
-    ProposalQueue(ReplicaHost host, ReplicatedState state, LogClock clock, LeaderElection election) {
-        this.election = election;
+    ProposalQueue(ReplicaHost host, ReplicatedState state, LogClock clock, ChangeVetter changes) {
+        this.changes = changes;
         this.host = host;
         this.state = state;
         this.clock = clock;
         this.nonce = host.ports.random();
     }
 
+    /** Whether nothing is ready for a slot. */
     boolean isEmpty() {
         return chunks.isEmpty() && seated.isEmpty();
     }
 
+    /** Whether nothing is ready, and no change is put off. */
+    boolean isIdle() {
+        return isEmpty() && changes.isEmpty();
+    }
+
     void add(LogMessage.Submit submit) {
         RequestChunk chunk = submit.chunk();
-        if (bytes < Math.min(MOST_BYTES, host.settings.memory())
-                && keys.add(new Key(chunk.session(), chunk.number()))) {
-            chunks.add(submit);
-            bytes += chunk.weight();
+        if (bytes + changes.bytes() < Math.min(MOST_BYTES, host.settings.memory())
+                && keys.add(new Key(chunk.session(), chunk.number()))
+                && !changes.keeps(submit)) {
+            enqueue(submit);
+        }
+    }
+
+    private void enqueue(LogMessage.Submit submit) {
+        chunks.add(submit);
+        bytes += submit.chunk().weight();
+    }
+
+    /** Makes the changes ready that need not be put off any longer. */
+    void releaseChanges() {
+        if (!changes.isEmpty()) {
+            changes.release(this::enqueue);
         }
     }
 
@@ -118,7 +136,7 @@ final class ProposalQueue {
             RequestChunk chunk = chunks.removeFirst().chunk();
             bytes -= chunk.weight();
             proposed.add(new Proposed(slot, new Key(chunk.session(), chunk.number())));
-            parts.add(state.prolonged(election.vetted(chunk), clock.doubt()));
+            parts.add(state.prolonged(changes.vetted(chunk), clock.doubt()));
         }
         return new LogBatch(time, nonce++, host.name, parts);
     }
@@ -133,6 +151,7 @@ final class ProposalQueue {
     /** Hands over all chunks, because this member does not lead. */
     void drain(Consumer<LogMessage.Submit> to) {
         seated.clear();
+        changes.drain(this::enqueue);
         while (!chunks.isEmpty()) {
             to.accept(remove());
         }

@@ -72,11 +72,11 @@ public final class Replica {
         clock = new LogClock(
                 host.clocks,
                 () -> state.isBlank() ? List.of() : state.membership.head().voters());
-        proposals = new ProposalQueue(host, state, clock, election);
+        tail = new LogTail(host.tails);
+        proposals = new ProposalQueue(host, state, clock, new ChangeVetter(host, state, peers, election, tail));
         progress = new ProgressTracker(host, log, state, peers, election, proposals);
         requests = new RequestRouter(host, state, peers, election, proposals);
         reads = new LinearizableReads(host, state, peers, window);
-        tail = new LogTail(host.tails);
         snapshots = new Snapshotter(host, this, state);
         donor = new CatchUpSender(host, peers, tail, snapshots);
         catchUp = new CatchUpFetcher(host, this, state, peers, snapshots);
@@ -549,6 +549,7 @@ public final class Replica {
             long through = election.isCandidate()
                     ? Long.MAX_VALUE
                     : state.membership.latest().from() - 1;
+            proposals.releaseChanges();
             window.drive(proposals, Math.max(through, progress.touchedElsewhere));
         }
         snapshots.step();
@@ -619,7 +620,7 @@ public final class Replica {
                 || isBusy
                 || isOpen
                 || asked
-                || !proposals.isEmpty()
+                || !proposals.isIdle()
                 || catchUp.source() != null;
     }
 }

@@ -2,12 +2,15 @@ package dev.earshot.log.replica;
 
 import dev.earshot.log.data.ChunkAnswers;
 import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.MembershipChange;
 import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.message.LogMessage;
 import dev.earshot.log.session.RequestFailure;
 import dev.earshot.log.session.SessionRequest;
 import dev.earshot.log.session.SessionSender;
 import dev.earshot.log.session.SessionTable;
+import dev.earshot.log.transit.InFlightMessages;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Brings the commands of this member and of its clients to the leader, and their answers back. */
 final class RequestRouter {
+    private static final int MOST_EXPLAINED = 16;
+
     /** Answers that are given when this slot is applied. */
     private record Due(long slot, ChunkAnswers answers) {}
 
@@ -29,6 +34,9 @@ final class RequestRouter {
     private final SessionSender session;
     private final Map<Long, Consumer<ChunkAnswers>> clients = new HashMap<>();
     private final ArrayDeque<Due> due = new ArrayDeque<>();
+
+    /** The last answers with a reason, for a session that asks again. */
+    private final ArrayDeque<ChunkAnswers> explained = new ArrayDeque<>(0);
 
     /** The leader that the unanswered chunks were sent to, or null if none was able. */
     private @Nullable ConfiguredMember sentTo;
@@ -78,7 +86,8 @@ final class RequestRouter {
     }
 
     /** A chunk has these answers. Those of a change wait until it is in effect, and later ones wait behind them. */
-    void answered(RequestChunk chunk, ChunkAnswers answers) {
+    void answered(RequestChunk chunk, ChunkAnswers recorded) {
+        ChunkAnswers answers = chunk.kind() == RequestChunk.Kind.CHANGE ? explained(chunk, recorded) : recorded;
         if (chunk.session() == session.id() || (!clients.isEmpty() && clients.containsKey(chunk.session()))) {
             due.add(new Due(
                     chunk.kind() == RequestChunk.Kind.CHANGE
@@ -86,6 +95,37 @@ final class RequestRouter {
                             : 0,
                     answers));
         }
+    }
+
+    /**
+     * The answers, with the leader's reason for each change that it has withheld. The recorded answer cannot have it,
+     * since members of all releases have to record the same.
+     */
+    private ChunkAnswers explained(RequestChunk chunk, ChunkAnswers recorded) {
+        for (ChunkAnswers known : explained) {
+            if (known.session() == recorded.session() && known.index() == recorded.index()) {
+                return known;
+            }
+        }
+        byte[][] answers = recorded.answers().clone();
+        boolean hasReason = false;
+        for (int i = 0; i < answers.length; i++) {
+            MembershipChange change = MembershipChange.of(chunk.commands()[i]);
+            if (change.kind() == MembershipChange.Kind.WITHHELD
+                    && !change.address().isEmpty()
+                    && answers[i].length > 0) {
+                answers[i] = change.address().getBytes(StandardCharsets.UTF_8);
+                hasReason = true;
+            }
+        }
+        if (!hasReason) {
+            return recorded;
+        }
+        if (explained.size() == MOST_EXPLAINED) {
+            explained.removeFirst();
+        }
+        explained.add(new ChunkAnswers(recorded.session(), recorded.number(), recorded.index(), answers));
+        return explained.getLast();
     }
 
     /** Gives the answers that are due. */
@@ -117,7 +157,7 @@ final class RequestRouter {
         for (RequestChunk chunk = session.next(state.slot); chunk != null; chunk = session.next(state.slot)) {
             proposals.add(new LogMessage.Submit(chunk, false));
         }
-        if (!proposals.isEmpty() && !election.isSelf(leader) && (able != null || !isBehind)) {
+        if (!proposals.isIdle() && !election.isSelf(leader) && (able != null || !isBehind)) {
             proposals.drain(submit -> {
                 if (!submit.relayed()) {
                     pass(submit.chunk(), leader);
@@ -126,21 +166,34 @@ final class RequestRouter {
         }
     }
 
-    /** To the leader, or through another member if this one is cut off from it. */
+    /**
+     * To the leader, or through another member if this one is cut off from it. A small chunk goes both ways while the link
+     * is busy, as with slots that the leader asked for before it caught up from elsewhere.
+     */
     private void pass(RequestChunk chunk, ConfiguredMember leader) {
         List<ReplicaPeer> others = new ArrayList<>();
+        boolean isSent = false;
         for (ReplicaPeer peer : peers.all()) {
             if (peer.isUp() && peer.name().equals(leader.name())) {
                 peers.send(peer, new LogMessage.Submit(chunk, true));
-                return;
-            }
-            if (peer.isUp() && peer.isMember) {
+                if (chunk.weight() >= InFlightMessages.LARGE || !isSlow(peer)) {
+                    return;
+                }
+                isSent = true;
+            } else if (peer.isUp() && peer.isMember) {
                 others.add(peer);
             }
+        }
+        if (isSent) {
+            others.removeIf(this::isSlow);
         }
         if (!others.isEmpty()) {
             peers.send(others.get(Math.floorMod(repeats, others.size())), new LogMessage.Submit(chunk, false));
         }
+    }
+
+    private boolean isSlow(ReplicaPeer peer) {
+        return peer.contact.transit.isSlow(host.now());
     }
 
     /** Takes a chunk from another member. One that is meant for the leader is dropped if this member is not that. */

@@ -119,6 +119,23 @@ class ReplicaHostTest {
         assertThat(sent(LogMessage.Wake.class).isEmpty()).isNotEqualTo(wins);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void a_leader_that_stays_more_than_a_window_behind_is_missed(long commit, boolean isMissed) {
+        receive("p1", 0, new LogMessage.Genesis(GENESIS));
+        for (int slot = 1; slot <= LogLimits.WINDOW + 1; slot++) {
+            receive("p1", slot, new LogMessage.Decided(slot, new LogBatch(1, slot, "p1", List.of())));
+        }
+
+        for (; now < 3 * SETTINGS.timeout(); now += SETTINGS.retry()) {
+            receive("p0", commit, new LogMessage.Status(true, false));
+            receive("p1", LogLimits.WINDOW + 1, new LogMessage.Status(true, false));
+            sync();
+        }
+
+        assertThat(sent(LogMessage.PreVote.class).isEmpty()).isNotEqualTo(isMissed);
+    }
+
     @Test
     void a_late_frame_wins_no_seat_while_that_of_the_next_disk_is_proposed() {
         receive("p0", 0, new LogMessage.Genesis(new MembershipConfig(GENESIS.seats(), "p2", 0)));

@@ -27,6 +27,9 @@ final class Links {
 
     long carried;
 
+    /** The same for the links to each machine. */
+    final long[] nanosPerByteTo;
+
     /** What each link adds to the usual time of a frame. */
     final long[][] delays;
 
@@ -40,6 +43,7 @@ final class Links {
         cut = new boolean[n][n];
         lastArrival = new long[n][n];
         delays = new long[n][n];
+        nanosPerByteTo = new long[n];
         odds = world.anyOf(List.of(4, 10, 10, 40));
         holds = world.oneIn(3);
     }
@@ -107,17 +111,18 @@ final class Links {
         } else if (world.oneIn(odds)) {
             delay += world.between(Scenario.MILLI, Scenario.TIMEOUT / 4);
         }
-        long bytes = nanosPerByte == 0
+        long pace = Math.max(nanosPerByte, nanosPerByteTo[to.number]);
+        long bytes = pace == 0
                 ? 0
                 : frame.packets().stream()
                         .flatMap(it -> it.messages().stream())
                         .mapToLong(Links::bytes)
                         .sum();
-        for (long part = 0; part < bytes * nanosPerByte; part += 50 * Scenario.MILLI) {
-            world.time.after(delay + part, () -> to.member().arriving(from.name));
+        for (long part = 0; part < bytes * pace; part += 50 * Scenario.MILLI) {
+            world.time.after(delay + part, () -> to.arriving(from));
         }
         carried += bytes;
-        delay += bytes * nanosPerByte;
+        delay += bytes * pace;
         if (now + delay < lastArrival[from.number][to.number]) {
             world.count(Event.FRAME_OVERTAKEN);
         } else {

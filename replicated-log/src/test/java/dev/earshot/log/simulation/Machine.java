@@ -62,6 +62,12 @@ final class Machine {
         }
     }
 
+    void arriving(Machine from) {
+        if (member != null) {
+            member.arriving(from.name);
+        }
+    }
+
     String address() {
         return name + ":7000";
     }

@@ -33,6 +33,7 @@ enum PlantedBug {
     SUSPEND_IGNORED(Check.EXPIRY, "clock/OwnClock", "departed += Math.abs(step);", ""),
     READ_CHASES_WRITES(Check.LATENCY, "replica/LinearizableReads", "reply.touched() < old.touched()", "true"),
     PHASE_LEFT_AT_A_FIXED_TIME(Check.LATENCY, "replica/SlotWindow", "&& waited > Math.max(", "|| waited > Math.max("),
+    LAG_OF_VOTERS_IGNORED(Check.LATENCY, "replica/ChangeVetter", "peers.get(seat.name()).commit >= goal", "goal >= 0"),
     EARLY_CHUNK_APPLIED(
             Check.SESSION_ORDER, "replica/ReplicatedState", "case EARLY -> null;", "case EARLY -> execute(chunk);"),
     ANSWER_BEFORE_DECIDED(

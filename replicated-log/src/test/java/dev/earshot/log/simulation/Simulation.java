@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
     private static final long TIMEOUT = Scenario.TIMEOUT;
 
-    /** Multiples of this number end with a {@link SlowRun}. */
+    /** Multiples of this number end with a {@link SlowRun}, and the seeds halfway between with an {@link OperatorRun}. */
     private static final int SLOW = 256;
 
     private final World world;
@@ -95,6 +95,9 @@ public final class Simulation {
         StorageAccidents.strike(world, workload);
         if (world.seed % SLOW == 0 && world.observers == null) {
             new SlowRun(Schedule.of(world.seed), world.trace).run();
+        }
+        if (world.seed % SLOW == SLOW / 2 && world.observers == null) {
+            new OperatorRun(world.seed, world.trace).run();
         }
     }
 

@@ -1,14 +1,10 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.ports.HostSettings;
-import dev.earshot.log.ports.ReadCallback;
-import dev.earshot.log.session.RequestFailure;
-import dev.earshot.log.session.SessionRequest;
 import dev.earshot.log.simulation.Schedule.Choice;
 import dev.earshot.log.simulation.Schedule.Strike;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -21,20 +17,12 @@ final class SlowRun {
 
     private final Schedule schedule;
     private final World world;
-    private final LogOracle ledger;
-    private final Set<Call> waiting = new LinkedHashSet<>();
+    private final SteadyLoad load;
 
     /** The bounds on latency after a start or strike, and once the group has recovered. */
     private final long recovering;
 
     private final long steady;
-
-    /** When the last member came back or left. */
-    private long connectedAt;
-
-    private boolean isIdle;
-    private double worst;
-    private long acknowledged;
 
     SlowRun(Schedule schedule, @Nullable Consumer<String> trace) {
         this.schedule = schedule;
@@ -57,10 +45,10 @@ final class SlowRun {
                 0,
                 0);
         world = new World(schedule.seed(), random -> scenario, null, trace);
-        ledger = world.ledgers.get(0);
+        load = new SteadyLoad(world, world.machines, schedule);
         long step = schedule.nanos(Choice.ROUND_TRIP) + 3 * schedule.nanos(Choice.SYNC) / 2;
         int factor = algorithm == Algorithm.SLOT_PAXOS ? 1 : 4;
-        recovering = factor * (5 * TIMEOUT + 15 * step);
+        recovering = factor * SteadyLoad.recovering(step);
         steady = factor * (TIMEOUT + 6 * step);
     }
 
@@ -71,16 +59,16 @@ final class SlowRun {
      */
     double run() {
         start();
-        call();
-        serve(recovering);
-        isIdle = true;
+        load.begin();
+        load.serve(recovering);
+        load.isIdle = true;
         world.run(schedule.nanos(Choice.IDLE));
         strike(Strike.values()[(int) schedule.get(Choice.STRIKE)]);
-        isIdle = false;
-        serve(recovering);
+        load.isIdle = false;
+        load.serve(recovering);
         require(world.runUntil(this::areAllSeated, 2 * recovering), Check.LATENCY, "a new disk gets no vote");
-        connectedAt = world.time.now();
-        serve(steady);
+        load.disturbedAt = world.time.now();
+        load.serve(steady);
         long error = Math.abs(schedule.get(Choice.CLOCK_ERROR));
         long tolerance = error == 0 ? 5 : 500;
         require(world.locks.early <= tolerance, Check.EXPIRY, "a lock ends " + world.locks.early + " ms early");
@@ -88,7 +76,7 @@ final class SlowRun {
                 world.locks.prolonged <= error + 2000,
                 Check.TIME,
                 "a lock lasts " + world.locks.prolonged + " ms longer");
-        return Math.max(worst, (double) world.locks.early / (double) tolerance);
+        return Math.max(load.worst, (double) world.locks.early / (double) tolerance);
     }
 
     private void start() {
@@ -127,7 +115,7 @@ final class SlowRun {
             long length =
                     schedule.nanos(Choice.LENGTH) + (i == struck.size() - 1 ? schedule.nanos(Choice.STRAGGLER) : 0);
             world.time.after(begin, () -> strike(strike, machine, length));
-            connectedAt = world.time.now() + (strike == Strike.LOSE_LEADER ? 0 : begin + length);
+            load.disturbedAt = world.time.now() + (strike == Strike.LOSE_LEADER ? 0 : begin + length);
         }
     }
 
@@ -142,25 +130,6 @@ final class SlowRun {
         world.time.after(length, machine::start);
     }
 
-    /** Runs until the calls of the first timeouts with all members back are answered. Later calls keep up the load. */
-    private void serve(long bound) {
-        long last = Math.max(world.time.now(), connectedAt) + 3 * TIMEOUT;
-        Call oldest;
-        do {
-            world.run(TIMEOUT / 8);
-            waiting.removeIf(call -> !call.member.isAlive());
-            oldest = waiting.stream().findFirst().orElse(null);
-            if (oldest != null) {
-                long waited = world.time.now() - Math.max(oldest.began, connectedAt);
-                worst = Math.max(worst, (double) waited / (double) bound);
-                require(
-                        waited <= bound,
-                        Check.LATENCY,
-                        oldest + " has no answer after " + bound / Scenario.MILLI + " ms");
-            }
-        } while (world.time.now() < last || (oldest != null && oldest.began < last));
-    }
-
     private boolean areAllSeated() {
         return world.operators.get(0).seats().stream()
                 .allMatch(seat -> seat.disk() == world.machine(seat.name()).disk());
@@ -169,62 +138,6 @@ final class SlowRun {
     private void require(boolean holds, Check check, String otherwise) {
         if (!holds) {
             throw new Violation(world.seed, check, otherwise + " in " + schedule, null);
-        }
-    }
-
-    private void call() {
-        Member member = world.anyOf(world.machines).member();
-        if (member != null && !isIdle) {
-            member.run(() -> new Call(member).begin());
-        }
-        world.time.after(world.about(TIMEOUT / 30), this::call);
-    }
-
-    private final class Call implements SessionRequest, ReadCallback {
-        private final Member member;
-        private final long began = world.time.now();
-        private final long knownBefore = acknowledged;
-        private final boolean isRead = world.oneIn(4);
-        private final byte[] lock = world.locks.request();
-
-        Call(Member member) {
-            this.member = member;
-        }
-
-        void begin() {
-            waiting.add(this);
-            if (isRead) {
-                member.replica(ledger).read(world.oneIn(3), this);
-            } else {
-                member.replica(ledger).submit(this);
-            }
-        }
-
-        @Override
-        public byte[] command() {
-            return lock;
-        }
-
-        @Override
-        public void answered(long index, byte[] answer) {
-            ready(index);
-        }
-
-        @Override
-        public void ready(long index) {
-            world.check(index >= knownBefore, Check.LINEARIZABILITY, () -> this + " is stale in " + schedule);
-            acknowledged = Math.max(acknowledged, index);
-            waiting.remove(this);
-        }
-
-        @Override
-        public void failed(RequestFailure failure, String message) {
-            world.violate(Check.LATENCY, this + " fails in " + schedule + ": " + message, null);
-        }
-
-        @Override
-        public String toString() {
-            return (isRead ? "the read at " : "the write at ") + member + " of " + began / Scenario.MILLI + " ms";
         }
     }
 }
