@@ -5,9 +5,11 @@ import dev.earshot.cli.log.kv.KeyValueOperation;
 import dev.earshot.cli.log.kv.RespReply;
 import dev.earshot.cli.log.resp.RespRequestReader.Request;
 import dev.earshot.log.LogException;
+import dev.earshot.log.ReplicatedLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.redis.RedisCodecException;
@@ -46,7 +48,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     /** A run that adds less to the store needs no allowance, since the connections are limited. */
     private static final int SMALL_GROWTH = 1 << 12;
 
-    /** A client that sends or reads for so long passes its turn on. */
+    /** A client that sends or reads briskly for so long passes its turn on. */
     private static final int TURN_SECONDS = 5;
 
     private static final int RETRY_MILLIS = 10;
@@ -79,6 +81,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     private final LongConsumer growth;
     private final InFlightByteLimit answers;
     private final LargeTransferLimiter.Turn turn;
+    private final ClientPace pace;
     private final int share;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
@@ -115,8 +118,8 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         this.service = service;
         this.client = client;
         this.growth = growth;
-        this.reader = new RespRequestReader(
-                client::isAuthenticated, () -> mayRead() && (unfinished() <= share || queued <= share));
+        this.pace = new ClientPace(share);
+        this.reader = new RespRequestReader(client::isAuthenticated, share, this::received);
     }
 
     void start() {
@@ -126,6 +129,19 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     /** The bytes of its requests and replies in memory. */
     long held() {
         return held;
+    }
+
+    /** Whether its client has hardly sent or read for a second, while it holds memory. */
+    boolean isStalled() {
+        return pace.isStalled();
+    }
+
+    /** Frees its memory now. TLS would keep the replies while it waits for the client to take its last record. */
+    void evict() {
+        if (channel.isOpen()) {
+            channel.pipeline().firstContext().close();
+        }
+        abort();
     }
 
     /** Drops what waits, and closes at once. */
@@ -143,10 +159,29 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         boolean counts = !inFlight || hasRepliedSinceTick;
         hasRepliedSinceTick = false;
         secondsInTurn = turn.isHeld() ? secondsInTurn + (counts ? 1 : 0) : 0;
-        if (secondsInTurn >= TURN_SECONDS) {
+        boolean wasStalled = pace.isStalled();
+        pace.tick(counts && parked.isEmpty() && held > share, backlog());
+        if (!channel.config().isAutoRead()) {
+            pace.heldUp();
+        }
+        if (secondsInTurn >= TURN_SECONDS || pace.isStalled() != wasStalled) {
             secondsInTurn = 0;
             turn.release();
-            proceed();
+            granted();
+        }
+    }
+
+    /** The bytes that the socket has not taken. Only this buffer knows how much of a large reply has left. */
+    private long backlog() {
+        ChannelOutboundBuffer out = channel.unsafe().outboundBuffer();
+        return out == null ? 0 : out.totalPendingWriteBytes() - out.currentProgress();
+    }
+
+    private void received(int bytes) {
+        pace.received(bytes);
+        if (unfinished() > share) {
+            account();
+            mayRead();
         }
     }
 
@@ -164,22 +199,40 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The bytes of the request and the transaction that are being read. */
+    /** The memory of the request and the transaction that are being read. */
     private long unfinished() {
-        return reader.weight() + (long) WORD_BYTES * reader.words() + client.held();
+        return reader.weight() - reader.unallocated() + (long) WORD_BYTES * reader.words() + client.held();
     }
 
-    /** Stops reading unless the queue has room, and what is being read is small or has its turn. */
+    /** About the most that they can come to. */
+    private long expected() {
+        return reader.isAnnounced() && !client.isInTransaction()
+                ? unfinished() + reader.unallocated()
+                : ReplicatedLog.MAX_COMMAND_BYTES;
+    }
+
+    /** Stops reading unless the queue has room, and what is being read is small, only trickles, or may grow. */
     private boolean mayRead() {
-        boolean may = queued < RUN_BYTES && (ending || unfinished() <= share || turn.take());
+        boolean may =
+                queued < RUN_BYTES && (ending || unfinished() <= share || pace.isStalled() || turn.take(expected()));
         if (!may) {
             channel.config().setAutoRead(false);
+            pace.heldUp();
         }
         return may;
     }
 
+    /** Replies to a client that does not read take no turn, which they would keep. */
+    private boolean maySend(long bytes) {
+        if (bytes <= share || pace.isNotReading()) {
+            return true;
+        }
+        pace.asks();
+        return turn.take(unsent + bytes);
+    }
+
     private void passTurn() {
-        if (turn.isHeld() && parked.isEmpty() && unfinished() - reader.unallocated() + queued + unsent <= 2L * share) {
+        if (turn.isHeld() && parked.isEmpty() && unfinished() + queued + unsent <= 2L * share) {
             secondsInTurn = 0;
             turn.release();
         }
@@ -270,6 +323,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         long requests = reader.weight() - reader.unallocated() + queued + WORD_BYTES * (reader.words() + queuedWords);
         long change = (channel.isOpen() ? requests + client.held() + unsent : 0) - held;
         held += change;
+        turn.uses(pace.isStalled() ? 0 : held);
         growth.accept(change);
     }
 
@@ -419,7 +473,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
             answers.giveUp();
         }
         // those that have a turn may wait for the allowance, so a run that holds some of it must not wait for a turn
-        if (reserved == 0 && size(replies) > share && channel.isOpen() && !turn.take()) {
+        if (reserved == 0 && channel.isOpen() && !maySend(size(replies))) {
             parked = replies;
             return;
         }
@@ -493,6 +547,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     private void write(ByteBuf out, boolean last) {
         int size = out.capacity();
         unsent += size;
+        pace.written(out.readableBytes());
         hasRepliedSinceTick = true;
         channel.writeAndFlush(out).addListener(written -> {
             boolean waited = unsent >= UNSENT_BYTES;

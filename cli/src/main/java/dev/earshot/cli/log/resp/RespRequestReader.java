@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /**
  * Turns a connection's bytes into requests. Netty's aggregators allocate what a header announces and allow nesting, so
@@ -36,7 +37,8 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
     record Request(List<byte[]> words, int weight) {}
 
     private final BooleanSupplier authenticated;
-    private final BooleanSupplier hasRoom;
+    private final int share;
+    private final IntConsumer onRead;
     private List<byte[]> words = new ArrayList<>();
     private int missingWords;
     private int missingBytes;
@@ -44,9 +46,13 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
     private int weight;
     private boolean stopped;
 
-    /** @param hasRoom whether a word may be allocated before its bytes have come */
-    RespRequestReader(BooleanSupplier authenticated, BooleanSupplier hasRoom) {
-        this.hasRoom = hasRoom;
+    /**
+     * @param share a longer word is allocated as its bytes come
+     * @param onRead takes the size of each buffer, after the requests that end in it
+     */
+    RespRequestReader(BooleanSupplier authenticated, int share, IntConsumer onRead) {
+        this.share = share;
+        this.onRead = onRead;
         this.authenticated = authenticated;
     }
 
@@ -70,6 +76,11 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
     /** How much of that weight is announced, and takes no memory yet. */
     int unallocated() {
         return words.isEmpty() ? 0 : wordLength - words.get(words.size() - 1).length;
+    }
+
+    /** Whether its last word has begun, so that its weight will not grow. */
+    boolean isAnnounced() {
+        return missingWords == 1 && missingBytes > 0;
     }
 
     /** The number of its words so far. */
@@ -111,7 +122,7 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
             int length = piece.content().readableBytes();
             int filled = wordLength - missingBytes;
             if (word.length < filled + length) {
-                word = Arrays.copyOf(word, hasRoom.getAsBoolean() ? wordLength : filled + length);
+                word = Arrays.copyOf(word, Math.min(wordLength, Math.max(filled + length, 2 * word.length)));
                 words.set(words.size() - 1, word);
             }
             piece.content().readBytes(word, filled, length);
@@ -148,7 +159,7 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
         require(length <= BYTES_BEFORE_AUTH || authenticated.getAsBoolean(), "unauthenticated bulk length");
         weight += Integer.BYTES + length;
         require(weight <= ReplicatedLog.MAX_COMMAND_BYTES, "invalid bulk length; the limit of a request is 1 MiB");
-        words.add(new byte[hasRoom.getAsBoolean() ? length : 0]);
+        words.add(new byte[length <= share ? length : 0]);
         wordLength = length;
         missingBytes = length;
     }
@@ -166,6 +177,7 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf in = (ByteBuf) message;
+            int bytes = in.readableBytes();
             try {
                 while (!stopped && in.isReadable()) {
                     if (missingWords == 0 && previous != '\r' && in.getByte(in.readerIndex()) == '\n') {
@@ -178,6 +190,7 @@ final class RespRequestReader extends ChannelInboundHandlerAdapter {
             } finally {
                 in.release();
             }
+            onRead.accept(bytes);
         }
 
         /** Its index, after the first byte and the current value; or the end of the buffer. */

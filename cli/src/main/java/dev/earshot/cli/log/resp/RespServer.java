@@ -25,6 +25,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -147,10 +148,20 @@ public final class RespServer implements AutoCloseable {
 
     private void grown(long bytes) {
         held += bytes;
-        if (bytes > 0 && held > budget.bytes()) {
-            Collections.max(connections, Comparator.comparingLong(RespConnectionHandler::held))
-                    .abort();
+        while (bytes > 0 && held > budget.bytes() && !connections.isEmpty()) {
+            RespConnectionHandler largest =
+                    Collections.max(culprits(), Comparator.comparingLong(RespConnectionHandler::held));
+            connections.remove(largest);
+            largest.evict();
         }
+    }
+
+    /** The stalled connections if they hold more than the quarter of the budget that turns leave; otherwise all. */
+    private Collection<RespConnectionHandler> culprits() {
+        List<RespConnectionHandler> stalled =
+                connections.stream().filter(RespConnectionHandler::isStalled).toList();
+        long theirs = stalled.stream().mapToLong(RespConnectionHandler::held).sum();
+        return theirs > budget.bytes() / 4 ? stalled : connections;
     }
 
     /** The time of an idle log stands still, so the leader moves it when a key is due. It also records the skew. */

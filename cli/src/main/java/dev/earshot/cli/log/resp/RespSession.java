@@ -58,6 +58,11 @@ final class RespSession {
         return name.size() + transaction.held();
     }
 
+    /** Whether it has watched keys or begun a transaction, whose size is not known until its end. */
+    boolean isInTransaction() {
+        return transaction.isOpen() || transaction.words() > 0;
+    }
+
     RespRequestAction interpret(RespRequestReader.Request request) {
         List<byte[]> words = request.words();
         String command = DataCommandParser.keyword(words.get(0));

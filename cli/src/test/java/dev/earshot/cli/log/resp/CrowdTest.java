@@ -49,13 +49,39 @@ class CrowdTest {
     }
 
     @Test
-    @Tag("heavy")
-    void clients_that_stop_in_a_large_request_pass_on_their_turns() throws IOException {
-        RawRespClient stalled = served.connect(server).send(SET.substring(0, 100));
-        served.connect(server).send(SET.substring(0, 100));
-        assertThat(served.connect(server).ask("INCR small")).containsExactly(":1");
+    void clients_that_stop_in_a_large_request_hold_only_what_they_have_sent() throws IOException {
+        List<RawRespClient> stalled = new ArrayList<>();
+        for (int i = 0; i < 24; i++) {
+            stalled.add(served.connect(server).send(SET.substring(0, 20_000)));
+        }
 
         assertThat(served.connect(server).send(SET).reply()).isEqualTo("+OK");
-        assertThat(stalled.send(SET.substring(100)).reply()).isEqualTo("+OK");
+        for (RawRespClient wire : stalled) {
+            assertThat(wire.send(SET.substring(20_000)).reply()).isEqualTo("+OK");
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void stalled_clients_that_exceed_the_budget_are_closed_before_one_that_holds_more() throws IOException {
+        List<RawRespClient> stalled = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            stalled.add(served.connect(server)
+                    .send("MULTI\r\n" + RawRespClient.request(List.of("SET", "k", "x".repeat(300_000)))));
+            stalled.get(i).replies(2);
+        }
+
+        assertThat(served.connect(server).ask("SET page " + "x".repeat(1_000_000)))
+                .containsExactly("+OK");
+        assertThat(stalled.stream().filter(CrowdTest::isClosed).count()).isBetween(7L, 16L);
+    }
+
+    private static boolean isClosed(RawRespClient wire) {
+        try {
+            wire.ask("DISCARD");
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
     }
 }

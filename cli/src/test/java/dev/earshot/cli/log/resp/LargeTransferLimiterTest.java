@@ -21,12 +21,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A connection and a rival share one turn. Seconds pass only when the test says so. */
 class LargeTransferLimiterTest {
+    private static final int BUDGET = 1 << 19;
+
     private final RespTestCluster served = new RespTestCluster();
     private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final LargeTransferLimiter turns = new LargeTransferLimiter(1024, 2 << 20);
+    private final LargeTransferLimiter turns = new LargeTransferLimiter(1024, BUDGET);
     private final List<RespConnectionHandler> connections = new ArrayList<>();
 
     @AfterEach
@@ -63,15 +67,109 @@ class LargeTransferLimiterTest {
     @Test
     void a_turn_that_comes_after_the_reply_is_passed_on() throws Exception {
         LargeTransferLimiter.Turn rival = turns.new Turn(() -> {});
-        assertThat(rival.take()).isTrue();
+        assertThat(rival.take(BUDGET)).isTrue();
         try (RawRespClient wire = connect(served.service(0))) {
             // larger than a share in memory, but so short that it is read at once
             assertThat(wire.ask("DEL" + " k".repeat(150))).containsExactly(":0");
 
             thread.submit(rival::release).get();
 
-            assertThat(thread.submit(rival::take).get()).isTrue();
+            assertThat(thread.submit(() -> rival.take(BUDGET)).get()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x"})
+    void a_client_that_freezes_or_trickles_in_a_request_asks_for_no_further_turn(String eachSecond) throws Exception {
+        String request = RawRespClient.request(List.of("SET", "k", "x".repeat(400_000)));
+        try (RawRespClient wire = connect(served.service(0))) {
+            wire.send(request.substring(0, 20_000));
+            awaitStall();
+
+            for (int second = 0; second < 10; second++) {
+                wire.send(eachSecond);
+                assertThat(isTurnFreeAfterASecond()).isTrue();
+            }
+
+            assertThat(wire.send(request.substring(20_000 + 10 * eachSecond.length()))
+                            .reply())
+                    .isEqualTo("+OK");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"WATCH ", "MULTI;SET k "})
+    void nor_does_a_client_that_rests_in_a_transaction(String beginning) throws Exception {
+        try (RawRespClient wire = connect(served.service(0))) {
+            wire.ask((beginning + "x".repeat(50_000)).split(";"));
+            awaitStall();
+
+            for (int second = 0; second < 10; second++) {
+                wire.ask("PING");
+                assertThat(isTurnFreeAfterASecond()).isTrue();
+            }
+
+            assertThat(wire.ask("MULTI", "EXEC").get(1)).startsWith("*");
+        }
+    }
+
+    @Test
+    void nor_does_a_client_that_does_not_read() throws Exception {
+        String value = "x".repeat(400_000);
+        served.connect(0).ask("SET k " + value);
+        try (RawRespClient wire = connect(served.service(0))) {
+            wire.send("GET k\r\n".repeat(40));
+            awaitStall();
+
+            for (int second = 0; second < 10; second++) {
+                assertThat(isTurnFreeAfterASecond() || !isStalled()).isTrue();
+            }
+
+            assertThat(wire.replies(40)).containsOnly("$400000 " + value);
+        }
+    }
+
+    /** Lets seconds pass until the server has read what there is, and has given up waiting. */
+    private void awaitStall() throws Exception {
+        while (!isStalled()) {
+            isTurnFreeAfterASecond();
+        }
+    }
+
+    private boolean isStalled() throws Exception {
+        return thread.submit(() -> connections.stream().anyMatch(RespConnectionHandler::isStalled))
+                .get();
+    }
+
+    private boolean isTurnFreeAfterASecond() throws Exception {
+        return thread.submit(() -> {
+                    connections.forEach(RespConnectionHandler::tick);
+                    LargeTransferLimiter.Turn rival = turns.new Turn(() -> {});
+                    boolean isFree = rival.take(BUDGET);
+                    rival.release();
+                    return isFree;
+                })
+                .get();
+    }
+
+    @Test
+    void turns_reserve_only_what_they_need_and_are_given_in_order() {
+        List<Integer> granted = new ArrayList<>();
+        List<LargeTransferLimiter.Turn> all = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            int number = i;
+            all.add(turns.new Turn(() -> granted.add(number)));
+        }
+
+        assertThat(all.get(0).take(BUDGET / 4)).isTrue();
+        assertThat(all.get(0).isHeld()).isFalse();
+        all.get(0).uses(BUDGET / 4);
+        assertThat(all.get(1).take(BUDGET / 8)).isTrue();
+        assertThat(all.get(2).take(BUDGET / 4)).isFalse();
+        assertThat(all.get(3).take(BUDGET / 16)).isFalse();
+        all.get(0).uses(0);
+
+        assertThat(granted).containsExactly(2, 3);
     }
 
     @Test
@@ -85,7 +183,7 @@ class LargeTransferLimiterTest {
         InstantSource secondPerRead = () -> {
             thread.execute(() -> {
                 connections.forEach(RespConnectionHandler::tick);
-                seconds.append(rival.take() ? '+' : '-');
+                seconds.append(rival.take(BUDGET) ? '+' : '-');
                 rival.release();
             });
             return Instant.now();

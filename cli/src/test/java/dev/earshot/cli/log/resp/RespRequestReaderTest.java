@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RespRequestReaderTest {
     private static List<List<String>> read(boolean authenticated, int piece, String bytes) {
         EmbeddedChannel channel =
-                new EmbeddedChannel(new RespRequestReader(() -> authenticated, () -> false).handlers());
+                new EmbeddedChannel(new RespRequestReader(() -> authenticated, 0, size -> {}).handlers());
         for (int at = 0; at < bytes.length(); at += piece) {
             channel.writeInbound(
                     Unpooled.copiedBuffer(bytes.substring(at, Math.min(bytes.length(), at + piece)), ISO_8859_1));

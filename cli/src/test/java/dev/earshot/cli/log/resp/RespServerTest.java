@@ -226,7 +226,7 @@ class RespServerTest {
                 .containsExactly("-OOM command not allowed when used memory > 'maxmemory'.", "$1 1", ":1");
 
         assertThat(served.connect(server).rest()).isEqualTo("-ERR max number of clients reached\r\n");
-        assertThat(large.send("*1\r\n$200000\r\n").rest()).isEmpty();
+        assertThatThrownBy(() -> large.ask("ECHO " + "x".repeat(200_000))).isInstanceOf(IOException.class);
         assertThat(small.ask("SET b 1")).containsExactly("+OK");
     }
 
