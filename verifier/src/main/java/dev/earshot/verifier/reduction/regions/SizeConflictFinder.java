@@ -50,6 +50,9 @@ public final class SizeConflictFinder {
     /** By set, and last for n, its factor in each bound. */
     private final List<double[]> factors = new ArrayList<>();
 
+    /** By set, whether the bounds want it large. A region in many such sets answers many sums at once. */
+    private final double[] leanings;
+
     /** @param sizes the terms by which the bounds speak of the diagram's sets, in their order */
     public SizeConflictFinder(List<Term> sizes, List<LinearBound> bounds, VennDiagram diagram) {
         this.sizes = sizes;
@@ -58,6 +61,8 @@ public final class SizeConflictFinder {
         sizes.forEach(size -> factors.add(each(bound -> bound.factor(size))));
         double[] costs = each(any -> OF_PARAMETERS);
         factors.forEach(ofSet -> Arrays.setAll(costs, k -> costs[k] + Math.abs(ofSet[k])));
+        this.leanings =
+                factors.stream().mapToDouble(it -> Arrays.stream(it).sum()).toArray();
         factors.add(each(bound -> bound.factor(Terms.n())));
         this.multipliers = new DualSimplex(costs);
     }
@@ -80,7 +85,7 @@ public final class SizeConflictFinder {
                 break;
             }
             double most = -weight(sizes.size());
-            Optional<boolean[]> heavier = diagram.heavierThan(weights, most + ROUNDING);
+            Optional<boolean[]> heavier = diagram.heavierThan(weights, most + ROUNDING, leanings);
             if (heavier.isEmpty()) {
                 return integral(weights, most);
             }
@@ -121,7 +126,7 @@ public final class SizeConflictFinder {
                 double[] whole =
                         Arrays.stream(weights).map(it -> Math.rint(it * scale)).toArray();
                 long bound = (long) Math.floor(most * scale + ROUNDING);
-                return diagram.heavierThan(whole, bound + ROUNDING).isPresent() || diagram.isGivenUp()
+                return diagram.heavierThan(whole, bound + ROUNDING, leanings).isPresent() || diagram.isGivenUp()
                         ? Optional.empty()
                         : Optional.of(new Conflict(
                                 Arrays.stream(whole).mapToObj(Math::round).toList(), bound, diagram.usedFacts()));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VennDiagram {
     /** One search gives up after so many assignments. */
-    private static final int MOST_TRIES = 1500;
+    private static final int MOST_TRIES = 5000;
 
     private final int sets;
 
@@ -56,9 +56,13 @@ public final class VennDiagram {
         }
     }
 
-    /** A region in which the weights of the sets add up to more than the bound: for each set, whether it is inside. */
-    Optional<boolean[]> heavierThan(double[] weights, double bound) {
-        Search search = new Search(weights, bound);
+    /**
+     * A region in which the weights of the sets add up to more than the bound: for each set, whether it is inside.
+     *
+     * @param leanings for each set, above 0 if a region inside it is preferred, and below 0 if one outside is
+     */
+    Optional<boolean[]> heavierThan(double[] weights, double bound, double[] leanings) {
+        Search search = new Search(weights, bound, leanings);
         BitSet failure = search.tooLight();
         failure = failure == null ? search.from(0) : failure;
         if (failure != null) {
@@ -91,6 +95,7 @@ public final class VennDiagram {
         private final double[] weights;
         private final double bound;
         private final long[] values = new long[domains.length];
+        private final double[] wishes = new double[sets];
         private final int[] signs = new int[sets];
         private final List<Integer> order = new ArrayList<>();
 
@@ -99,7 +104,8 @@ public final class VennDiagram {
 
         private int tries;
 
-        Search(double[] weights, double bound) {
+        Search(double[] weights, double bound, double[] leanings) {
+            Arrays.setAll(wishes, i -> weights[i] == 0 ? Math.signum(leanings[i]) : sets * Math.signum(weights[i]));
             this.weights = weights;
             this.bound = bound;
             Arrays.fill(values, Condition.UNKNOWN);
@@ -146,7 +152,10 @@ public final class VennDiagram {
             }
             int attribute = order.get(place);
             BitSet culprits = new BitSet();
-            for (long value : domains[attribute]) {
+            long[] domain = domains[attribute];
+            int first = mostWished(attribute);
+            for (int i = 0; i < domain.length; i++) {
+                long value = domain[(first + i) % domain.length];
                 isGivenUp |= ++tries > MOST_TRIES;
                 BitSet failure = isGivenUp ? new BitSet() : assign(attribute, value);
                 failure = failure == null ? from(place + 1) : failure;
@@ -162,6 +171,25 @@ public final class VennDiagram {
             values[attribute] = Condition.UNKNOWN;
             update(attribute);
             return culprits;
+        }
+
+        /** The index of the value that keeps most sets as they are wished. */
+        private int mostWished(int attribute) {
+            int best = 0;
+            double most = Double.NEGATIVE_INFINITY;
+            for (int i = 0; i < domains[attribute].length; i++) {
+                values[attribute] = domains[attribute][i];
+                double granted = 0;
+                for (int set : conditionsOn.get(attribute)) {
+                    if (set < sets && signs[set] == 0) {
+                        steps++;
+                        granted += wishes[set] * conditions.get(set).sign(values);
+                    }
+                }
+                best = granted > most ? i : best;
+                most = Math.max(most, granted);
+            }
+            return best;
         }
 
         private @Nullable BitSet assign(int attribute, long value) {
