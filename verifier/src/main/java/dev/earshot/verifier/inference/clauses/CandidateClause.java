@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * For all p and q, and perhaps all keys of one {@link KeySpace}: one of some literals holds, or one of some
@@ -154,7 +155,7 @@ public final class CandidateClause {
         if (term instanceof Apply apply) {
             List<String> operands = new ArrayList<>();
             apply.arguments().forEach(each -> operands.add(key(each, first)));
-            if (apply.is(Operator.EQ) || apply.is(Operator.AND) || apply.is(Operator.OR)) {
+            if (Stream.of(Operator.EQ, Operator.AND, Operator.OR, Operator.ADD).anyMatch(apply::is)) {
                 Collections.sort(operands);
             }
             return (apply.symbol() instanceof Function function

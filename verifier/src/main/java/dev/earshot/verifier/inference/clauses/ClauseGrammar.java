@@ -1,6 +1,5 @@
 package dev.earshot.verifier.inference.clauses;
 
-import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
@@ -15,15 +14,10 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,13 +61,6 @@ public final class ClauseGrammar {
     /** The literals that a number of q is greater than one of p, and that they are equal. */
     record Order(int greater, int equal) {}
 
-    /** @param keys by which it is reached in a collection */
-    private record Quantity(Term term, boolean isCarried, List<Term> keys) {
-        Quantity(Term term, boolean isCarried) {
-            this(term, isCarried, List.of());
-        }
-    }
-
     public final List<Guarded> literals = new ArrayList<>();
     final List<Order> orders = new ArrayList<>();
     public final List<Term> thresholds;
@@ -95,7 +82,6 @@ public final class ClauseGrammar {
     private final Map<List<Object>, Integer> byTest = new HashMap<>();
 
     private final List<Integer> spacesOfFeatures = new ArrayList<>();
-    private final Set<Quantity> quantities = new LinkedHashSet<>();
     private final Map<List<Object>, int[]> leastCounts = new HashMap<>();
 
     public ClauseGrammar(RoundSystem system, StateAccessPaths parts) {
@@ -107,32 +93,7 @@ public final class ClauseGrammar {
         this.thresholds = List.copyOf(landmarks.thresholds);
         this.slots = new StateSlots(parts, landmarks);
         this.spaces = slots.spaces();
-        for (Var process : List.of(P, Q)) {
-            if (system.speaksOf(Vocabulary.ALIVE)) {
-                flag(Terms.apply(Vocabulary.ALIVE, process));
-            }
-            slots.fields(process).forEach(this::read);
-            quantities.add(new Quantity(process, false));
-        }
-        collections();
-        landmarks.quantities.forEach(term -> quantities.add(new Quantity(term, false)));
-        landmarks.carried.sentinels().forEach(term -> quantities.add(new Quantity(term, true)));
-        // if there are too many, the comparisons of entries at fields and last indices are left out
-        comparisons(List.copyOf(quantities), true);
-        Set<Optional<String>> seen = new HashSet<>();
-        landmarks.tests.stream()
-                .filter(test -> seen.add(JavaClaimPrinter.of(test, parts, List.of(P, Q))))
-                .forEach(this::flag);
-        for (Var process : List.of(P, Q)) {
-            allSlots(process)
-                    .forEach(slot -> start(slot).ifPresent(start -> atom(true, start, slot.term(), Literal.TRUE, 1.2)));
-        }
-        records();
-        comparisons(List.copyOf(quantities), false);
-    }
-
-    private Stream<Slot> allSlots(Var process) {
-        return Stream.concat(slots.fields(process).stream(), slots.entries(process).stream());
+        new LiteralMiner(this, parts).mine(system);
     }
 
     /** The constant with which a number starts, unless it starts absent. */
@@ -155,196 +116,12 @@ public final class ClauseGrammar {
                 .findFirst();
     }
 
-    private void comparisons(List<Quantity> all, boolean arePlain) {
-        List<Boolean> isPlain = all.stream().map(this::isPlain).toList();
-        for (int i = 0; i < all.size(); i++) {
-            Quantity one = all.get(i);
-            for (int j = i + 1; j < all.size(); j++) {
-                Quantity other = all.get(j);
-                if (one.term().sort().equals(other.term().sort())
-                        && one.isCarried() == other.isCarried()
-                        && (isPlain.get(i) && isPlain.get(j)) == arePlain
-                        && areRelated(one, other)) {
-                    compare(
-                            one,
-                            other.term(),
-                            one.isCarried()
-                                    ? landmarks.carried.isOrdered()
-                                    : landmarks.ordered.contains(one.term().sort()));
-                }
-            }
-        }
-    }
-
-    /** Whether no key of it is read from the state. */
-    private boolean isPlain(Quantity quantity) {
-        return parts.of(quantity.term()).isEmpty()
-                || ((Apply) quantity.term()).arguments().stream().noneMatch(ClauseGrammar::readsState);
-    }
-
-    static boolean readsState(Term term) {
-        return Rewriting.functions(term).stream().anyMatch(it -> it.role() == Role.STATE || it.role() == Role.INITIAL);
-    }
-
-    /** Entries are compared with fields, and with those entries that an algorithm is likely to relate to them. */
-    private boolean areRelated(Quantity one, Quantity other) {
-        int common = Math.min(one.keys().size(), other.keys().size());
-        if (one.keys().subList(0, common).equals(other.keys().subList(0, common))) {
-            return true;
-        }
-        List<Term> keys =
-                Stream.concat(one.keys().stream(), other.keys().stream()).toList();
-        if (keys.stream().anyMatch(key -> readsState(key) || spaceOf(key) != LiteralValuation.NO_KEY)) {
-            return false;
-        }
-        Set<Function> read = new HashSet<>(Rewriting.functions(one.term()));
-        read.addAll(Rewriting.functions(other.term()));
-        return keys.stream().noneMatch(key -> key.free().isEmpty())
-                || read.size() == 1
-                || read.stream().anyMatch(it -> it.role() == Role.INITIAL);
-    }
-
-    private void read(Slot slot) {
-        Term term = slot.term();
-        if (term.sort() == Sort.BOOL) {
-            flag(term);
-        } else if (term.sort() instanceof Sort.Enumeration sort) {
-            sort.constants().forEach(name -> atom(false, term, Terms.constant(sort, name), Literal.TRUE, 1));
-        }
-        if (term.sort() != Sort.BOOL || slot.isCarried()) {
-            quantities.add(new Quantity(term, slot.isCarried() && term.sort() == Sort.INT, slot.keys()));
-        }
-    }
-
-    private void collections() {
-        for (KeySpace space : spaces) {
-            for (Term anchor : space.anchors()) {
-                List<Term> bounds = anchor.operands(Operator.AND);
-                if (bounds.size() == 2) {
-                    // that an index is below the length means nothing of a negative one
-                    atom(false, bounds.get(1), Literal.TRUE, bounds.get(0), 1);
-                }
-            }
-        }
-        slots.entries(P).forEach(this::read);
-        slots.entries(Q).forEach(this::read);
-        for (KeySpace space : spaces) {
-            if (space.isOfProcesses()
-                    || space.anchors().stream().anyMatch(it -> parts.of(it).isEmpty())) {
-                Var index = space.variables.get(0);
-                quantities.add(new Quantity(index, false, List.of(index)));
-            }
-            for (Var process : List.of(P, Q)) {
-                slots.owns(space, process).forEach(test -> atom(false, test, Literal.TRUE, Literal.TRUE, 1));
-            }
-        }
-        subsets();
-        slots.entries(P).stream().filter(Slot::isKey).forEach(this::otherKeys);
-    }
-
-    private void subsets() {
-        Map<Sort, Var> elements = new HashMap<>();
-        List<Apply> members = new ArrayList<>();
-        for (Var process : List.of(P, Q)) {
-            for (StateAccessPaths.Part part : parts.all()) {
-                if (part.isSet() && part.function().parameters().size() == 2) {
-                    Var element = elements.computeIfAbsent(
-                            part.function().parameters().get(1), it -> Var.fresh("e", it));
-                    members.add((Apply) Terms.apply(part.function(), process, element));
-                }
-            }
-        }
-        for (Apply one : members) {
-            members.stream()
-                    .filter(other -> other.argument(1).equals(one.argument(1)))
-                    .forEach(other -> flag(Terms.forAll((Var) one.argument(1), Terms.implies(one, other))));
-        }
-    }
-
-    /** A clause has one key, so a literal speaks of the other entries of q. */
-    private void otherKeys(Slot key) {
-        if (key.isValue()) {
-            flag(StateSlots.otherKey(key));
-        } else if (key.term().sort() == Sort.INT) {
-            Term any = StateSlots.anyKey(key);
-            List.of(any, Rewriting.substitute(any, Q, P), StateSlots.largerKey(key))
-                    .forEach(this::flag);
-            for (Slot value : slots.entries(P)) {
-                if (value.isValue()
-                        && value.keys().equals(key.keys())
-                        && value.part().levels().equals(key.part().levels())) {
-                    flag(StateSlots.overruled(key, value));
-                    if (value.isKey()) {
-                        flag(StateSlots.conflict(key, value));
-                    }
-                }
-            }
-        }
-    }
-
-    /** That p and q hold equal records. */
-    private void records() {
-        Map<List<Object>, List<Term>> equalities = new LinkedHashMap<>();
-        Set<Function> guards = new HashSet<>();
-        parts.all().forEach(part -> guards.addAll(Rewriting.functions(part.guard())));
-        for (Slot slot : allSlots(P).toList()) {
-            if (slot.part().tense() == Tense.NOW
-                    && parts.of(slot.term()).isPresent()
-                    && !guards.contains(slot.function())
-                    && !slot.term().free().contains(Q)) {
-                slot.part()
-                        .record()
-                        .ifPresent(path -> equalities
-                                .computeIfAbsent(
-                                        List.of(path, ((Apply) slot.term()).arguments()), any -> new ArrayList<>())
-                                .add(Terms.eq(slot.term(), slot.ofQ())));
-            }
-        }
-        equalities.values().stream()
-                .filter(each -> each.size() > 1)
-                .forEach(each -> atom(false, Terms.and(each), Literal.TRUE, Literal.TRUE, 1.7));
-    }
-
-    private void compare(Quantity quantity, Term other, boolean isOrdered) {
-        Term one = quantity.term();
-        boolean isValue = quantity.isCarried() || one.sort() != Sort.INT;
-        // what singles out a phase or a number is seldom the reason why an algorithm is correct
-        double cost = other instanceof Literal || one.free().isEmpty() ? 1.2 : 1;
-        if (isAtNumberOfProcess(one) && isAtNumberOfProcess(other)) {
-            // the same at every index is easier to prove
-            cost += 0.6;
-        }
-        int greater = -1;
-        if (isOrdered && PredicateMiner.isSmall(other)) {
-            greater = atom(true, one, other, Literal.TRUE, isValue ? cost + 0.3 : cost);
-            atom(true, other, one, Literal.TRUE, isValue ? cost + 0.3 : cost);
-        }
-        int equal = atom(false, one, other, Literal.TRUE, cost);
-        if (!isValue
-                && greater >= 0
-                && equal >= 0
-                && one.free().contains(P)
-                && other.free().contains(Q)) {
-            orders.add(new Order(greater, equal));
-        }
-    }
-
-    private boolean isAtNumberOfProcess(Term term) {
-        return !Collections.disjoint(Rewriting.functions(term), landmarks.numberings);
-    }
-
-    private void flag(Term test) {
-        boolean isOdd = Rewriting.functions(test).contains(Function.NUMBER)
-                && parts.of(test).isEmpty();
-        atom(false, test, Literal.TRUE, Literal.TRUE, isOdd ? 1.6 : test.free().isEmpty() ? 1.2 : 1);
-    }
-
     /**
      * Adds the literals of a comparison, and returns the number of the plain one, or -1 if there is none.
      *
      * @param condition guards it, besides that its parts exist
      */
-    private int atom(boolean isOrder, Term left, Term right, Term condition, double cost) {
+    int atom(boolean isOrder, Term left, Term right, Term condition, double cost) {
         Term test;
         try {
             test = isOrder ? Terms.lt(left, right) : Terms.eq(left, right);
@@ -414,7 +191,7 @@ public final class ClauseGrammar {
         return JavaClaimPrinter.of(closed, parts, List.of(P, Q)).isPresent();
     }
 
-    private int spaceOf(Term term) {
+    int spaceOf(Term term) {
         return IntStream.range(0, spaces.size())
                 .filter(i -> spaces.get(i).isSpokenBy(term))
                 .findFirst()

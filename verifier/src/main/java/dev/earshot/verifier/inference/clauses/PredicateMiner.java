@@ -210,9 +210,14 @@ public final class PredicateMiner {
                 && isConstant(apply.argument(0))
                 && !isConstant(apply.argument(1))
                 && isSmall(apply)) {
-            thresholds.add(apply);
-            if (!apply.equals(SOME) && !apply.equals(ALL)) {
-                ofSenders.computeIfAbsent(apply, any -> new HashSet<>()).addAll(read);
+            // n - f may be written with its summands in either order
+            Term known = thresholds.stream()
+                    .filter(it -> CandidateClause.key(it).equals(CandidateClause.key(apply)))
+                    .findFirst()
+                    .orElse(apply);
+            thresholds.add(known);
+            if (!known.equals(SOME) && !known.equals(ALL)) {
+                ofSenders.computeIfAbsent(known, any -> new HashSet<>()).addAll(read);
             }
         }
     }

@@ -113,7 +113,7 @@ final class RoundHints {
         Term term = slot.term();
         boolean isNow = slot.part().tense() == Tense.NOW;
         // what holds at every key holds at one that a field gives
-        if (slot.keys().stream().anyMatch(ClauseGrammar::readsState)
+        if (slot.keys().stream().anyMatch(StateSlots::readsState)
                 || (slot.isValue() && slot.isLast())
                 || grammar.landmarks.neverSet.contains(slot.function())) {
             return;

@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -169,6 +170,10 @@ final class StateSlots {
         }
         single.forEach(key -> keys.add(List.of(key)));
         return keys;
+    }
+
+    static boolean readsState(Term term) {
+        return Rewriting.functions(term).stream().anyMatch(it -> it.role() == Role.STATE || it.role() == Role.INITIAL);
     }
 
     private static boolean isShort(Term length) {

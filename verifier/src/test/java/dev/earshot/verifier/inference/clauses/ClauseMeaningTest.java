@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.Pasted;
 import dev.earshot.verifier.inference.drafts.BallotMap;
 import dev.earshot.verifier.inference.drafts.Cupboard;
+import dev.earshot.verifier.inference.drafts.RaftLog;
 import dev.earshot.verifier.inference.drafts.SeenValues;
 import dev.earshot.verifier.inference.drafts.TwoSlots;
 import dev.earshot.verifier.inference.drafts.ViewLog;
@@ -53,6 +54,7 @@ class ClauseMeaningTest {
                 VoteSet.class,
                 ViewLog.class,
                 SeenValues.class,
+                RaftLog.class,
                 Cupboard.class
             })
     void the_forms_of_clauses_about_each_kind_of_collection_agree(Class<?> type) throws IOException {

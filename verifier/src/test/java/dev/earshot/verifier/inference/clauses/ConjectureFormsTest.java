@@ -11,6 +11,7 @@ import dev.earshot.verifier.inference.drafts.EmptyHanded;
 import dev.earshot.verifier.inference.drafts.HeadStart;
 import dev.earshot.verifier.inference.drafts.NackSynod;
 import dev.earshot.verifier.inference.drafts.QueuedValues;
+import dev.earshot.verifier.inference.drafts.RaftLog;
 import dev.earshot.verifier.inference.drafts.SeenValues;
 import dev.earshot.verifier.inference.drafts.TwoSlots;
 import dev.earshot.verifier.inference.drafts.ViewLog;
@@ -87,6 +88,15 @@ class ConjectureFormsTest {
                         "if k < committed.size, k < log.size and log[k] = committed[k]",
                         "if k < q.committed.size and not (k < p.log.size and p.log[k] = q.committed[k]),"
                                 + " more than n/2 have view > p.view");
+    }
+
+    @Test
+    void the_last_term_of_a_log_locks_entries_that_are_no_inputs() {
+        assertThat(plausible(RaftLog.class))
+                .contains(
+                        "if p.commitIndex > 0, more than n/2 have log.size > 0",
+                        "if k < q.commitIndex and k < p.log.size and k < q.log.size and p.log[k].command != q.log[k].command,"
+                                + " more than n/2 have log[log.size - 1].term > p.log[p.log.size - 1].term");
     }
 
     @Test
