@@ -433,7 +433,7 @@ public final class JavaClaimPrinter {
         return name;
     }
 
-    /** A quantifier over keys is a stream of them. What does not depend on the key comes first, since it guards the stream. */
+    /** A quantifier over keys is a stream of them, after the tests that the collection exists. */
     private Text ranged(Binder binder, List<Var> open, KeyRange range) {
         boolean isAll = binder == Binder.FOR_ALL;
         String source;

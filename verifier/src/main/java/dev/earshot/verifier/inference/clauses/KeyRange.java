@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A quantifier over keys, taken apart so that Java can execute it. In {@code forall k. c || !has(p, k) || a(k)}, the
- * keys are those of the set of p, {@code c} is outside, and {@code a(k)} is inside.
+ * A quantifier over keys, taken apart so that Java can execute it. In {@code forall k. !set(p) || !has(p, k) || a(k)},
+ * the keys are those of the set of p, {@code !set(p)} is outside, and {@code a(k)} is inside.
  *
  * @param type of a key, as declared
  * @param components the types of those of a record
  * @param source the membership of the key in a set or map, or the length below which it is an index
- * @param outside the operands that speak of no variable which is still to be bound
+ * @param outside the operands that say whether the collection exists
  * @param inside the others, without those that say what the source says
  */
 record KeyRange(List<Var> variables, Class<?> type, List<Class<?>> components, Term source, Term outside, Term inside) {
@@ -37,24 +37,26 @@ record KeyRange(List<Var> variables, Class<?> type, List<Class<?>> components, T
             Optional<StateAccessPaths.Keys> level = keys(fact, open, parts);
             if (level.isPresent()) {
                 List<Term> others = without(facts, fact);
+                List<Term> guards = parts.guard(fact).operands(Operator.AND);
                 return Optional.of(new KeyRange(
                         open.subList(0, level.get().variables().size()),
                         level.get().type(),
                         level.get().components(),
                         fact,
-                        joined(others, isAll, open, false),
-                        joined(others, isAll, open, true)));
+                        joined(others, isAll, guards, false),
+                        joined(others, isAll, guards, true)));
             }
             Optional<Term> length = facts.contains(notNegative) ? length(fact, open, parts) : Optional.empty();
             if (length.isPresent()) {
                 List<Term> others = without(without(facts, fact), notNegative);
+                List<Term> guards = parts.guard(length.get()).operands(Operator.AND);
                 return Optional.of(new KeyRange(
                         open.subList(0, 1),
                         int.class,
                         List.of(),
                         length.get(),
-                        joined(others, isAll, open, false),
-                        joined(others, isAll, open, true)));
+                        joined(others, isAll, guards, false),
+                        joined(others, isAll, guards, true)));
             }
         }
         return Optional.empty();
@@ -64,11 +66,10 @@ record KeyRange(List<Var> variables, Class<?> type, List<Class<?>> components, T
         return facts.stream().filter(it -> !it.equals(fact)).toList();
     }
 
-    /** The operands for the facts that speak of the open variables, or for those that do not. */
-    private static Term joined(List<Term> facts, boolean isAll, List<Var> open, boolean isInside) {
-        List<Term> chosen = facts.stream()
-                .filter(it -> Collections.disjoint(it.free(), open) != isInside)
-                .toList();
+    /** The operands for the facts that are no guards, or for those that are. */
+    private static Term joined(List<Term> facts, boolean isAll, List<Term> guards, boolean isInside) {
+        List<Term> chosen =
+                facts.stream().filter(it -> guards.contains(it) != isInside).toList();
         return isAll ? Terms.or(chosen.stream().map(Terms::not).toList()) : Terms.and(chosen);
     }
 
