@@ -63,6 +63,8 @@ public final class SeparatingClauseFinder {
     private final ClauseGrammar grammar;
     private final LongConsumer effort;
     private final LiteralValuation[] examples;
+    /** By the number of a {@link KeySpace}, the examples that can contradict a clause about it. */
+    private final Map<Integer, LiteralValuation[]> bySpace = new HashMap<>();
     /** The literals that may be used, the cheapest first. */
     private final int[] slice;
     /** Equal for literals that no example tells apart. */
@@ -76,7 +78,12 @@ public final class SeparatingClauseFinder {
             ClauseGrammar grammar, List<LiteralValuation> views, BitSet literals, LongConsumer effort) {
         this.grammar = grammar;
         this.effort = effort;
-        this.examples = views.toArray(LiteralValuation[]::new);
+        // a state has a view for each key, and many differ only in other literals than these
+        Set<Long> seen = new HashSet<>();
+        this.examples = views.stream()
+                .filter(view -> grammar.spaces.isEmpty()
+                        || seen.add(view.restrictedTo(literals).fingerprint()))
+                .toArray(LiteralValuation[]::new);
         Collections.shuffle(Arrays.asList(examples), new Random(0));
         this.slice = literals.stream()
                 .boxed()
@@ -209,6 +216,7 @@ public final class SeparatingClauseFinder {
     /** The search for clauses that are false of one pair of processes. */
     private final class Pair {
         private final LiteralValuation view;
+        private final LiteralValuation[] relevant;
         private final int[] candidates;
         private final List<CandidateClause> found;
         private final Predicate<CandidateClause> offer;
@@ -222,6 +230,11 @@ public final class SeparatingClauseFinder {
             this.view = view;
             this.found = found;
             this.offer = offer;
+            this.relevant = bySpace.computeIfAbsent(
+                    view.space,
+                    space -> Arrays.stream(examples)
+                            .filter(it -> it.space == space)
+                            .toArray(LiteralValuation[]::new));
             this.candidates = distinct(Arrays.stream(slice).filter(i -> ((view.masks[i] >> q) & 1) == 0));
             if (view.space != LiteralValuation.NO_KEY) {
                 // the view without a key gives the other clauses
@@ -295,8 +308,8 @@ public final class SeparatingClauseFinder {
                 }
             }
             Objection hardest = null;
-            for (int i = 0, end = examples.length, met = 0; i < end && met < OBJECTIONS; i++, tests++) {
-                LiteralValuation example = examples[i];
+            for (int i = 0, end = relevant.length, met = 0; i < end && met < OBJECTIONS; i++, tests++) {
+                LiteralValuation example = relevant[i];
                 int violators = clause.violators(example);
                 if (violators == 0) {
                     continue;
@@ -304,8 +317,8 @@ public final class SeparatingClauseFinder {
                 if (met++ == 0) {
                     // a state that breaks one clause breaks many like it
                     end = Math.min(end, i + LOOK_AHEAD);
-                    examples[i] = examples[i / 8];
-                    examples[i / 8] = example;
+                    relevant[i] = relevant[i / 8];
+                    relevant[i / 8] = example;
                 }
                 int q = Integer.lowestOneBit(violators);
                 Objection objection = new Objection(example, candidates, it -> (example.masks[it] & q) != 0);
