@@ -7,6 +7,7 @@ import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,14 +36,10 @@ public final class ProofMemory {
     /** No proofs yet. */
     public ProofMemory() {}
 
-    /** Tries the first strategies, as {@link Prover#glance} does. */
-    public Outcome glance(Prover prover, Sequent sequent) {
-        return noted(sequent, prover.glance(sequent));
-    }
-
-    /** Tries the short strategies. */
-    public Outcome briefly(Prover prover, Sequent sequent) {
-        return noted(sequent, ProofSearch.Goal.briefly(prover, sequent));
+    /** Tries the short ones of these strategies. */
+    @SuppressWarnings("exports")
+    public Outcome briefly(Prover prover, Sequent sequent, List<ProofStrategy> strategies) {
+        return noted(sequent, ProofSearch.Goal.briefly(prover, sequent, strategies));
     }
 
     /**

@@ -85,6 +85,11 @@ public final class IncrementalModelFinder implements AutoCloseable {
 
     /** Searches a structure in which the formulas hold and the goal does not. */
     public Answer refute(List<Term> formulas, Term goal) {
+        return refute(formulas, goal, 1);
+    }
+
+    /** The same with so many times the usual effort. */
+    public Answer refute(List<Term> formulas, Term goal, int times) {
         if (translated != null && translated.size() > formulas.size() + MOST_IDLE) {
             close();
         }
@@ -92,7 +97,7 @@ public final class IncrementalModelFinder implements AutoCloseable {
             translated = new Translated();
         }
         try {
-            return translated.refute(formulas, goal);
+            return translated.refute(formulas, goal, times * units);
         } catch (ArithmeticException | Z3Exception e) {
             // a sum exceeds the solver's integers, or it was cancelled
             return givenUp(formulas, 0);
@@ -138,12 +143,12 @@ public final class IncrementalModelFinder implements AutoCloseable {
             return switches.size() + violations.size();
         }
 
-        Answer refute(List<Term> formulas, Term goal) {
+        Answer refute(List<Term> formulas, Term goal, long allowed) {
             List<BoolExpr> assumed = new ArrayList<>();
             assumed.add(violations.computeIfAbsent(goal, it -> switchOf(grounding.violation(plain(it)))));
             formulas.forEach(each ->
                     assumed.add(switches.computeIfAbsent(each, it -> switchOf(grounding.proposition(plain(it))))));
-            Check check = z3.check(context, solver, context.mkParams(), units, assumed.toArray(BoolExpr[]::new));
+            Check check = z3.check(context, solver, context.mkParams(), allowed, assumed.toArray(BoolExpr[]::new));
             long effort = Math.max(0, check.effort() - spent);
             spent += effort;
             return switch (check.verdict()) {

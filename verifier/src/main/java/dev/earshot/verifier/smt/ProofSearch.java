@@ -184,7 +184,13 @@ public final class ProofSearch {
     public static final class Goal {
         /** Tries the short strategies alone; the outcome is never {@link Outcome.Refuted}. */
         public static Outcome briefly(Prover prover, Sequent sequent) {
-            return prover.briefly(sequent);
+            return briefly(prover, sequent, ProofStrategy.TABLE);
+        }
+
+        /** Tries the short ones of these strategies. */
+        @SuppressWarnings("exports")
+        public static Outcome briefly(Prover prover, Sequent sequent, List<ProofStrategy> table) {
+            return prover.briefly(sequent, table);
         }
 
         private final Prover prover;

@@ -294,12 +294,12 @@ public final class Prover {
     }
 
     /** Tries the short strategies alone, and searches no group. */
-    Outcome briefly(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, Stage.SHORT));
+    Outcome briefly(Sequent sequent, List<ProofStrategy> table) {
+        return fromAllPremises(sequent, strategies(table, sequent, Stage.SHORT));
     }
 
     IncrementalModelFinder among(int n, Sequent vocabulary) {
-        return new IncrementalModelFinder(z3, n, vocabulary, settings.finite().perCheck() / BRIEF);
+        return new IncrementalModelFinder(z3, n, vocabulary, settings.finite().perCheck() / (3 * BRIEF));
     }
 
     private static List<String> labels(Sequent sequent) {

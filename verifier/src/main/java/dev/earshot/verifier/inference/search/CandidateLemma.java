@@ -7,6 +7,8 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -33,6 +35,15 @@ final class CandidateLemma {
                     && Rewriting.contains(
                             term(),
                             it -> it instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT)));
+        }
+
+        /** Whether the state violates it; false if the state does not tell. */
+        boolean isFalseIn(Structure state) {
+            try {
+                return !Evaluator.holds(term(), state);
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
         }
 
         boolean counts() {
@@ -99,6 +110,12 @@ final class CandidateLemma {
 
     void reject(int point) {
         rejected.set(point);
+    }
+
+    /** Takes back the rejections, though not what the examples say. */
+    void readmit() {
+        rejected.clear();
+        passed.clear();
     }
 
     boolean isRejected(int point) {

@@ -1,9 +1,11 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.session.ProofMemory;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +18,18 @@ import java.util.stream.Stream;
 final class GoalProver {
     /** How hard the prover tries. */
     enum Attempt {
-        /** With its first strategies. */
+        /** With a short search for instances by models, and the first strategies. */
         GLANCE,
+        /** With its further short searches for instances by models too. */
+        PERSISTENT,
         /** With all its short ones. */
         BRIEF,
         /** With its long ones too. */
         LONG
     }
+
+    /** A proof of less effort is repeated without each of its doubtful lemmas. */
+    private static final long CHEAP = 500_000;
 
     private final InductionGoals goals;
     private final Prover prover;
@@ -64,19 +71,36 @@ final class GoalProver {
             return Optional.of(all);
         }
         Set<String> core = prover.core(proof.certificate());
-        budget.spend(InferenceBudget.PROOF + proof.effort());
+        budget.spend(InferenceBudget.PROOF);
         List<CandidateLemma.AtPoint> used = all.stream()
                 .filter(it -> free.contains(it) || core.contains(goals.label(it)))
                 .toList();
+        if (proves(goal, used, attempt)) {
+            return Optional.of(used);
+        }
         // a hypothesis that defines a function is inlined, and so is in no core
-        List<CandidateLemma.AtPoint> needed = proves(goal, used, attempt) ? used : all;
-        for (CandidateLemma.AtPoint each : needed) {
+        List<CandidateLemma.AtPoint> needed = all;
+        for (CandidateLemma.AtPoint each : proof.effort() < CHEAP ? all : List.<CandidateLemma.AtPoint>of()) {
             List<CandidateLemma.AtPoint> fewer = new ArrayList<>(needed);
-            if (!free.contains(each) && fewer.remove(each) && proves(goal, fewer, Attempt.GLANCE)) {
+            if (!used.contains(each) && fewer.remove(each) && proves(goal, fewer, Attempt.GLANCE)) {
                 needed = fewer;
             }
         }
         return Optional.of(needed);
+    }
+
+    /** Instances by models prove most goals, and tell at no cost which lemmas they have used. */
+    private static List<ProofStrategy> first(Sequent sequent) {
+        return Stream.concat(
+                        byModels(sequent).limit(1),
+                        ProofStrategy.TABLE.stream().filter(it -> it.stage() == ProofStrategy.Stage.FIRST))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<ProofStrategy> byModels(Sequent sequent) {
+        return ProofStrategy.TABLE.stream()
+                .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS) && it.appliesTo(sequent));
     }
 
     private Outcome outcome(ProofGraphNode goal, List<CandidateLemma.AtPoint> lemmas, Attempt attempt) {
@@ -87,12 +111,19 @@ final class GoalProver {
             return known.get();
         }
         Outcome outcome = switch (attempt) {
-            case GLANCE -> memory.glance(prover, sequent);
-            case BRIEF -> memory.briefly(prover, sequent);
+            case GLANCE -> memory.briefly(prover, sequent, first(sequent));
+            case PERSISTENT ->
+                memory.briefly(
+                        prover,
+                        sequent,
+                        Stream.concat(first(sequent).stream(), byModels(sequent))
+                                .distinct()
+                                .toList());
+            case BRIEF -> memory.briefly(prover, sequent, ProofStrategy.TABLE);
             case LONG -> memory.atLength(prover, sequent, least);
         };
         outcomes.put(key, outcome);
-        budget.spend((attempt == Attempt.BRIEF ? 3 : 1) * (InferenceBudget.PROOF + outcome.effort()));
+        budget.spend((attempt == Attempt.BRIEF ? 2 : 1) * (InferenceBudget.PROOF + outcome.effort()));
         return outcome;
     }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -40,10 +41,16 @@ final class InductionChecker implements AutoCloseable {
      * What the groups say of a goal.
      *
      * @param counterexample satisfies the lemmas and violates the goal; valid until the next question
-     * @param needed else those lemmas that were needed, or all if the solver gave up
+     * @param n the last group that was searched
+     * @param needed the lemmas that were needed in the groups where the solver has finished
+     * @param isCostly whether the solver gave up or took long, so that it is not worth asking again with each lemma left out
      */
     record Answer(
-            Optional<Supplier<Structure>> counterexample, List<CandidateLemma.AtPoint> needed, boolean isGivenUp) {
+            Optional<Supplier<Structure>> counterexample,
+            int n,
+            List<CandidateLemma.AtPoint> needed,
+            boolean isGivenUp,
+            boolean isCostly) {
         boolean holds() {
             return counterexample.isEmpty() && !isGivenUp;
         }
@@ -55,6 +62,15 @@ final class InductionChecker implements AutoCloseable {
             return new Segment(form.round(), form.isComposed());
         }
     }
+
+    /** In units of effort times processes; a proof for all n takes about as long. */
+    private static final long COSTLY = 2_000_000;
+
+    /** Groups up to this size cost little. */
+    private static final int SMALL = 3;
+
+    /** A long search has so many times the usual effort. */
+    private static final int LONG = 3;
 
     private final InductionGoals goals;
     private final RoundSystem system;
@@ -109,27 +125,38 @@ final class InductionChecker implements AutoCloseable {
         this.vocabulary = new Sequent("inference", all, new Labelled("none", Literal.FALSE));
     }
 
-    /** Searches the first group, and those in which the goal has had a counterexample. */
+    /** Searches the usual groups, and those in which the goal has had a counterexample; the smallest first. */
     Answer check(ProofGraphNode goal, List<CandidateLemma.AtPoint> assumed) {
-        return check(
-                goal.form,
-                assumed,
-                Stream.concat(Stream.of(groups.get(0)), goal.furtherGroups.stream())
-                        .toList());
+        return check(goal, assumed, searched(goal));
     }
 
-    private Answer check(GoalForm form, List<CandidateLemma.AtPoint> assumed, Collection<Integer> among) {
+    /** A group of three has most counterexamples of a larger one, and the solver soon finishes it. */
+    private Set<Integer> searched(ProofGraphNode goal) {
+        Set<Integer> sizes = new TreeSet<>(goal.furtherGroups);
+        sizes.add(groups.get(0));
+        if (groups.get(0) > SMALL && least <= SMALL && !goal.form.isInitial()) {
+            sizes.add(SMALL);
+        }
+        return sizes;
+    }
+
+    private Answer check(ProofGraphNode goal, List<CandidateLemma.AtPoint> assumed, Collection<Integer> among) {
+        GoalForm form = goal.form;
         Set<Term> needed = new HashSet<>();
         boolean isGivenUp = false;
+        boolean isCostly = false;
         for (int n : among) {
-            IncrementalModelFinder.Answer answer = search(form, assumed, n);
+            IncrementalModelFinder.Answer answer = search(form, assumed, n, times(goal, n));
             if (answer.structure().isPresent()) {
                 return new Answer(
                         Optional.of(() -> total(answer.structure().get().get(), state(form.atEnd()))),
+                        n,
                         List.of(),
+                        false,
                         false);
             }
-            needed.addAll(answer.conflict());
+            needed.addAll(answer.isGivenUp() ? Set.of() : answer.conflict());
+            isCostly |= answer.isGivenUp() || answer.effort() * n > COSTLY;
             if (answer.isGivenUp()) {
                 isGivenUp = true;
                 tooLarge.merge(Segment.of(form), n, Math::min);
@@ -137,11 +164,20 @@ final class InductionChecker implements AutoCloseable {
         }
         return new Answer(
                 Optional.empty(),
+                Collections.max(among),
                 assumed.stream().filter(it -> needed.contains(it.term())).toList(),
-                isGivenUp);
+                isGivenUp,
+                isCostly);
     }
 
-    private IncrementalModelFinder.Answer search(GoalForm form, List<CandidateLemma.AtPoint> assumed, int n) {
+    /** How many times its usual effort the solver gets. Once it has given up, the prover is the better one to ask. */
+    private int times(ProofGraphNode goal, int n) {
+        boolean mayFinish = n <= SMALL + 1 && n < tooLarge.getOrDefault(Segment.of(goal.form), n + 1);
+        return mayFinish || (goal.isHard && n == groups.get(0)) ? LONG : 1;
+    }
+
+    private IncrementalModelFinder.Answer search(
+            GoalForm form, List<CandidateLemma.AtPoint> assumed, int n, int times) {
         Set<Term> formulas = new LinkedHashSet<>(form.premises());
         assumed.forEach(each -> formulas.add(each.term()));
         if (groups.contains(n) && !form.isInitial()) {
@@ -150,13 +186,14 @@ final class InductionChecker implements AutoCloseable {
         List<IncrementalModelFinder.Answer> earlier =
                 fruitless.computeIfAbsent(List.of(form.goal(), n), any -> new ArrayList<>());
         for (IncrementalModelFinder.Answer each : earlier) {
+            boolean isWorthRepeating = times > 1 && each.effort() < COSTLY / 2;
             if (formulas.containsAll(each.conflict())
-                    && (!each.isGivenUp() || each.conflict().containsAll(formulas))) {
+                    && (!each.isGivenUp() || (each.conflict().containsAll(formulas) && !isWorthRepeating))) {
                 budget.spend(InferenceBudget.STATE);
                 return each;
             }
         }
-        IncrementalModelFinder.Answer answer = ask(Segment.of(form), n, List.copyOf(formulas), form.goal());
+        IncrementalModelFinder.Answer answer = ask(Segment.of(form), n, List.copyOf(formulas), form.goal(), times);
         if (answer.structure().isEmpty()) {
             earlier.add(answer);
         }
@@ -164,18 +201,28 @@ final class InductionChecker implements AutoCloseable {
     }
 
     /**
-     * Searches a run of the first group that ends where the goal is false.
+     * Searches a run of n processes that ends where the goal is false.
      *
      * @param run the formulas that say what a run is
      * @param moments each moves a term to a state that the model is to have
      */
-    Answer againstRun(List<Term> run, Term goal, List<UnaryOperator<Term>> moments) {
+    Answer againstRun(int n, List<Term> run, Term goal, List<UnaryOperator<Term>> moments) {
         List<Term> formulas = new ArrayList<>(run);
         formulas.addAll(fewValues(run));
-        IncrementalModelFinder.Answer answer = ask(new Segment(GoalForm.START, true), groups.get(0), formulas, goal);
+        IncrementalModelFinder.Answer answer = ask(new Segment(GoalForm.START, true), n, formulas, goal, 2);
         List<Function> later =
                 moments.stream().flatMap(it -> state(it).stream()).toList();
-        return new Answer(answer.structure().map(it -> () -> total(it.get(), later)), List.of(), answer.isGivenUp());
+        return new Answer(
+                answer.structure().map(it -> () -> total(it.get(), later)),
+                n,
+                List.of(),
+                answer.isGivenUp(),
+                answer.effort() * n > COSTLY);
+    }
+
+    /** The group in which to look for a run, if a goal has a counterexample among n. */
+    int forRuns(int n) {
+        return groups.get(0) <= SMALL + 1 && n <= groups.get(0) ? groups.get(0) : Math.max(n, SMALL);
     }
 
     /** That the carried integers of the premises have few values. */
@@ -188,33 +235,49 @@ final class InductionChecker implements AutoCloseable {
                         .toList());
     }
 
-    private IncrementalModelFinder.Answer ask(Segment segment, int n, List<Term> formulas, Term goal) {
+    private IncrementalModelFinder.Answer ask(Segment segment, int n, List<Term> formulas, Term goal, int times) {
         IncrementalModelFinder.Answer answer = solvers.computeIfAbsent(
                         List.of(segment, n), any -> IncrementalModelFinder.of(prover, n, vocabulary))
-                .refute(formulas, goal);
+                .refute(formulas, goal, times);
         budget.spend(InferenceBudget.QUESTION + answer.effort());
         return answer;
     }
 
-    /** Whether another small group has a counterexample to the goal with its support; it is searched from now on. */
+    /**
+     * Whether a group below the first has a counterexample to the goal with its lemmas; it is searched from now on. Such
+     * groups cost less than a proof that fails.
+     */
+    boolean failsInSmallerGroup(ProofGraphNode goal) {
+        return groups.get(0) > SMALL
+                && (!goal.support.isEmpty() || goal.isCostly)
+                && failsIn(goal, IntStream.rangeClosed(least, SMALL).boxed());
+    }
+
+    /** As {@link #failsInSmallerGroup}, for all small groups. Where the solver has given up, it gets a second look. */
     boolean failsInAnotherGroup(ProofGraphNode goal) {
-        return failsIn(goal, Stream.concat(IntStream.rangeClosed(least, 2).boxed(), groups.stream()));
+        Segment segment = Segment.of(goal.form);
+        if (failsIn(
+                goal,
+                Stream.concat(IntStream.rangeClosed(least, 2).boxed(), groups.stream())
+                        .filter(n -> n <= tooLarge.getOrDefault(segment, n)))) {
+            return true;
+        }
+        if (goal.isHard || !check(goal, goal.assumed()).isGivenUp()) {
+            return false;
+        }
+        goal.isHard = true;
+        return check(goal, goal.assumed()).counterexample().isPresent();
     }
 
-    /** As {@link #failsInAnotherGroup}, for the next larger group, which takes much longer. */
+    /** As {@link #failsInSmallerGroup}, for larger groups. Only these tell fractions such as 2/5 and 1/2 apart. */
     boolean failsInLargerGroup(ProofGraphNode goal) {
-        return failsIn(goal, Stream.of(4, Math.min(LiteralValuation.LARGEST_GROUP, Collections.max(groups) + 1)));
+        return failsIn(goal, Stream.of(4, 5, LiteralValuation.LARGEST_GROUP).filter(n -> n >= least));
     }
 
-    /** A solver that has given up in a group may still find a counterexample there, but is not asked for larger ones. */
     private boolean failsIn(ProofGraphNode goal, Stream<Integer> sizes) {
         for (int n : sizes.toList()) {
-            boolean isNew = (goal.form.isInitial() || n != groups.get(0)) && !goal.furtherGroups.contains(n);
-            if (isNew
-                    && n <= tooLarge.getOrDefault(Segment.of(goal.form), n)
-                    && check(goal.form, goal.support, List.of(n))
-                            .counterexample()
-                            .isPresent()) {
+            if (!searched(goal).contains(n)
+                    && check(goal, goal.assumed(), List.of(n)).counterexample().isPresent()) {
                 return goal.furtherGroups.add(n);
             }
         }
@@ -227,7 +290,7 @@ final class InductionChecker implements AutoCloseable {
             return false;
         }
         BlockStepSearch.Result search = BlockStepSearch.refute(
-                prover, system, goal.form.round(), goals.sequent(goal, goal.support), InferenceBudget.AMONG_BLOCKS);
+                prover, system, goal.form.round(), goals.sequent(goal, goal.assumed()), InferenceBudget.AMONG_BLOCKS);
         budget.spend(search.effort());
         return search.counterexample().isPresent();
     }

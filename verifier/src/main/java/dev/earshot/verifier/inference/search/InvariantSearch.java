@@ -193,7 +193,14 @@ public final class InvariantSearch {
             LemmaRefuter refuter = new LemmaRefuter(goals.system, grammar, induction, examples);
             SupportingLemmaFinder supporter =
                     new SupportingLemmaFinder(grammar, examples, induction, refuter, pool, cones, budget);
-            ProofGraph graph = new ProofGraph(goals, induction, forAll, examples, supporter, pool, cones, progress);
+            ProofGraph graph = new ProofGraph(
+                    goals,
+                    new ProofEscalation(induction, forAll, pool, progress),
+                    examples,
+                    supporter,
+                    pool,
+                    cones,
+                    progress);
             InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget);
             Set<String> taken = FoundNames.taken(system);
             taken.addAll(reserved.names());

@@ -39,9 +39,9 @@ final class LemmaRefuter {
     private final ReachableStateSamples examples;
     private final Map<Integer, List<Term>> formulas = new HashMap<>();
     private final List<Term> start = new ArrayList<>();
-    private final Set<CandidateLemma.AtPoint> asked = new HashSet<>();
-    /** Runs as long as one on which the solver gave up are not asked for again. */
-    private int mostPhases = MOST_PHASES;
+    private final Set<List<Object>> asked = new HashSet<>();
+    /** By group. Runs as long as one that was too hard for the solver are not asked for again. */
+    private final Map<Integer, Integer> mostPhases = new HashMap<>();
 
     LemmaRefuter(
             RoundSystem system, ClauseGrammar grammar, InductionChecker induction, ReachableStateSamples examples) {
@@ -59,31 +59,37 @@ final class LemmaRefuter {
         start.add(Terms.forAll(p, Terms.apply(Vocabulary.ALIVE, p)));
     }
 
-    /** Whether a run was found that breaks the lemma. The solver is asked once for each lemma. */
-    boolean refutes(CandidateLemma.AtPoint lemma) {
-        if (lemma.point() >= system.rounds().size() || !asked.add(lemma)) {
+    /**
+     * Whether a run was found that breaks the lemma. The solver is asked once for each lemma and group.
+     *
+     * @param failing the size of a group in which the lemma is not inductive
+     */
+    boolean refutes(CandidateLemma.AtPoint lemma, int failing) {
+        int n = induction.forRuns(failing);
+        if (lemma.point() >= system.rounds().size() || !asked.add(List.of(lemma, n))) {
             return false;
         }
-        for (int phases = FEWEST_PHASES; phases <= mostPhases; phases++) {
-            if (refutes(lemma, phases)) {
+        for (int phases = FEWEST_PHASES; phases <= mostPhases.getOrDefault(n, MOST_PHASES); phases++) {
+            if (refutes(lemma, n, phases)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean refutes(CandidateLemma.AtPoint lemma, int phases) {
+    private boolean refutes(CandidateLemma.AtPoint lemma, int n, int phases) {
         List<Integer> steps = IntStream.rangeClosed(0, places.round(phases, lemma.point()))
                 .filter(step -> places.place(step) == lemma.point())
                 .boxed()
                 .toList();
         List<UnaryOperator<Term>> moments = steps.stream().map(this::moment).toList();
         InductionChecker.Answer answer = induction.againstRun(
+                n,
                 formulas.computeIfAbsent(steps.get(steps.size() - 1), this::runOf),
                 Terms.and(moments.stream().map(it -> it.apply(lemma.term())).toList()),
                 moments);
-        if (answer.isGivenUp()) {
-            mostPhases = phases - 1;
+        if (answer.isGivenUp() || (answer.isCostly() && phases > FEWEST_PHASES)) {
+            mostPhases.put(n, phases - 1);
         }
         answer.counterexample().ifPresent(found -> {
             Structure model = found.get();

@@ -1,10 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
-import static dev.earshot.verifier.inference.search.SupportingLemmaFinder.joined;
-
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.inference.search.GoalProver.Attempt;
 import dev.earshot.verifier.inference.search.ProofGraphNode.Status;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -33,14 +30,13 @@ import java.util.stream.Stream;
  * start of that round.
  */
 final class ProofGraph {
-    /** How often a claim gets other lemmas because the prover cannot follow. */
-    private static final int RETRIES = 2;
+    /** How often a lemma that has failed in a further group may lose its support. */
+    private static final int SETBACKS = 2;
 
     private static final int REJECTIONS_PER_BATCH = 3;
 
     private final InductionGoals goals;
-    private final InductionChecker induction;
-    private final GoalProver prover;
+    private final ProofEscalation escalation;
     private final ReachableStateSamples examples;
     private final SupportingLemmaFinder supporter;
     private final LemmaPool pool;
@@ -50,9 +46,6 @@ final class ProofGraph {
     private final Map<CandidateLemma.AtPoint, List<ProofGraphNode>> nodes = new HashMap<>();
     /** The lemmas of the proofs that are finished. */
     private final Set<CandidateLemma.AtPoint> proved = new LinkedHashSet<>();
-
-    /** A conjecture is probably true, so it gets the prover's long attempts, until those have failed once. */
-    private boolean isPatient = true;
 
     private int rejections;
 
@@ -67,7 +60,7 @@ final class ProofGraph {
         }
 
         private void collect(ProofGraphNode goal) {
-            if (!goal.support.stream().allMatch(ProofGraph.this::isPlausible)) {
+            if (!goal.assumed().stream().allMatch(ProofGraph.this::isPlausible)) {
                 goal.setbacks++;
                 goal.reopen();
             }
@@ -94,16 +87,14 @@ final class ProofGraph {
 
     ProofGraph(
             InductionGoals goals,
-            InductionChecker induction,
-            GoalProver prover,
+            ProofEscalation escalation,
             ReachableStateSamples examples,
             SupportingLemmaFinder supporter,
             LemmaPool pool,
             FieldCones cones,
             InvariantSearchListener progress) {
         this.goals = goals;
-        this.induction = induction;
-        this.prover = prover;
+        this.escalation = escalation;
         this.examples = examples;
         this.supporter = supporter;
         this.pool = pool;
@@ -161,15 +152,22 @@ final class ProofGraph {
                     closure.goals.size(),
                     "a step of inferring invariants for " + obligation.claim());
             boolean isOverflow = goal.equals(root) && obligation.kind() == Obligation.Kind.IN_RANGE;
-            if (isOverflow
-                    ? proveInRange(goal, closure)
-                    : open.isPresent() ? support(goal, closure) : prove(goal, closure)) {
+            if (isOverflow ? escalation.proveInRange(goal, likely(goal, closure)) : advance(goal, closure)) {
                 continue;
             }
-            if (goal.keeps.isEmpty() || !reject(goal.keeps.get(), obligation)) {
+            if (goal.isClaimed() && escalation.readmitsPostponed()) {
+                goal.reopen();
+            } else if (goal.keeps.isEmpty() || !reject(goal.keeps.get(), obligation)) {
                 return false;
             }
         }
+    }
+
+    /** Finds the support of an open goal, or the proof of a supported one; false if the goal has failed. */
+    private boolean advance(ProofGraphNode goal, Closure closure) {
+        return goal.status == Status.OPEN
+                ? support(goal, closure)
+                : escalation.prove(goal, closure.free(goal), () -> likely(goal, closure));
     }
 
     /** Gives up a lemma, and tells whether the obligation may be proved without it. */
@@ -203,7 +201,7 @@ final class ProofGraph {
                     .toList();
             Map<ProofGraphNode, List<CandidateLemma.AtPoint>> others = new LinkedHashMap<>();
             for (ProofGraphNode user : users) {
-                Optional<List<CandidateLemma.AtPoint>> other = user.status == Status.PROVED
+                Optional<List<CandidateLemma.AtPoint>> other = user.status == Status.PROVED || user.isCostly
                         ? Optional.empty()
                         : supporter.without(user, lemma, closure.free(user));
                 if (other.isEmpty()) {
@@ -236,118 +234,16 @@ final class ProofGraph {
     }
 
     private boolean support(ProofGraphNode goal, Closure closure) {
-        if (goal.form.isInitial() && goal.furtherGroups.isEmpty()) {
-            // the samples have initial states
-            goal.status = Status.SUPPORTED;
-            return true;
-        }
-        if (!goal.isClaimed() && !goal.furtherGroups.isEmpty() && goal.setbacks > RETRIES) {
+        if (!goal.isClaimed() && !goal.furtherGroups.isEmpty() && goal.setbacks > SETBACKS) {
             // most likely it is true of the first group only, and no run has shown that
             return false;
         }
-        List<CandidateLemma.AtPoint> free = closure.free(goal);
-        Optional<SupportingLemmaFinder.Support> found = supporter.support(goal, free, () -> likely(goal, closure));
-        if (found.isEmpty()) {
-            return false;
-        }
-        goal.support = found.get().needed();
-        goal.perhaps = found.get().perhaps();
-        goal.status = Status.SUPPORTED;
-        return true;
-    }
-
-    /** Small groups have no large numbers, so the prover chooses the lemmas against an overflow. */
-    private boolean proveInRange(ProofGraphNode goal, Closure closure) {
-        List<CandidateLemma.AtPoint> likely = likely(goal, closure).stream()
-                .filter(it -> !it.counts() && it.lemma().property.isEmpty())
-                .toList();
-        Attempt attempt = goal.form.isComposed() ? Attempt.GLANCE : Attempt.BRIEF;
-        return isProved(goal, prover.prove(goal, List.of(), likely, attempt)) || cut(goal);
-    }
-
-    /** Whether the goal is proved now, or open for another attempt. */
-    private boolean prove(ProofGraphNode goal, Closure closure) {
-        if (isProved(goal, prover.prove(goal, goal.support, List.of(), Attempt.GLANCE))) {
-            return true;
-        }
-        if (induction.failsInAnotherGroup(goal)) {
-            goal.reopen();
-            return true;
-        }
-        if (proveWithMore(goal, closure) || cut(goal)) {
-            return true;
-        }
-        if (induction.failsInLargerGroup(goal)) {
-            goal.reopen();
-            return true;
-        }
-        boolean isFalse = induction.failsAmongBlocks(goal);
-        if (isFalse) {
-            progress.failsInLargeGroup();
-        }
-        if (!isFalse
-                && isPatient
-                && goal.keeps.filter(it -> pool.isConjectured(it.lemma())).isPresent()) {
-            progress.triesAtLength(goal.keeps.map(pool::name));
-            isPatient = isProved(goal, prover.prove(goal, goal.support, List.of(), Attempt.LONG));
-            progress.triesAtLength(Optional.empty());
-            return isPatient;
-        }
-        return goal.isClaimed() && goal.unhelpful.size() < RETRIES && avoidCostliest(goal);
-    }
-
-    /**
-     * In a small group every number is bounded, whatever the lemmas say. And a property that they imply there may spare
-     * the prover an argument that it cannot find.
-     */
-    private boolean proveWithMore(ProofGraphNode goal, Closure closure) {
-        if (goal.form.isInitial()) {
-            return isProved(goal, prover.prove(goal, List.of(), List.of(), Attempt.BRIEF));
-        }
-        List<CandidateLemma.AtPoint> simple = joined(
-                goal.support,
-                closure.free(goal).stream()
-                        .filter(it -> !it.counts() && !SpecStatementWriter.speaksOfStart(it.term()))
-                        .toList());
-        List<CandidateLemma.AtPoint> further = likely(goal, closure).stream()
-                .filter(it -> it.lemma().property.isPresent()
-                        ? !SpecStatementWriter.speaksOfStart(it.term())
-                        : pool.isBasic(it.lemma()) && it.isBound())
-                .toList();
-        further =
-                joined(further, goal.perhaps.stream().filter(this::isPlausible).toList());
-        // the other strategies seldom follow several rounds, and take long to fail
-        return isProved(goal, prover.prove(goal, simple, further, Attempt.GLANCE))
-                || (!goal.form.hearsInSeveralRounds()
-                        && isProved(goal, prover.prove(goal, goal.support, further, Attempt.BRIEF)));
-    }
-
-    /** Lets a composed goal start anew with its last round alone; false for any other goal. */
-    private boolean cut(ProofGraphNode goal) {
-        boolean isComposed = goal.form.isComposed();
-        if (isComposed) {
-            goal.restate(goal.single);
-        }
-        return isComposed;
-    }
-
-    private static boolean avoidCostliest(ProofGraphNode goal) {
-        Optional<CandidateLemma> costliest = goal.support.stream()
-                .map(CandidateLemma.AtPoint::lemma)
-                .filter(it -> it.property.isEmpty())
-                .max(Comparator.comparingDouble(it -> it.cost));
-        costliest.ifPresent(lemma -> {
-            goal.unhelpful.add(lemma);
-            goal.reopen();
-        });
-        return costliest.isPresent();
-    }
-
-    private static boolean isProved(ProofGraphNode goal, Optional<List<CandidateLemma.AtPoint>> needed) {
-        needed.ifPresent(support -> {
+        Optional<List<CandidateLemma.AtPoint>> found =
+                supporter.support(goal, closure.free(goal), () -> likely(goal, closure));
+        found.ifPresent(support -> {
             goal.support = support;
-            goal.status = Status.PROVED;
+            goal.status = Status.SUPPORTED;
         });
-        return needed.isPresent();
+        return found.isPresent();
     }
 }

@@ -30,10 +30,14 @@ final class ProofGraphNode {
     GoalForm form;
     Status status = Status.OPEN;
     List<CandidateLemma.AtPoint> support = List.of();
-    /** Further lemmas that were assumed, if the solver gave up and so did not tell which are needed. */
+    /** Further lemmas that the prover is given, and that join the support if its proof uses them. */
     List<CandidateLemma.AtPoint> perhaps = List.of();
     /** The counterexamples to its present form. */
     CounterexampleCover cover = new CounterexampleCover();
+    /** Whether small groups take long to tell that it holds. */
+    boolean isCostly;
+    /** Whether the solver has given up on it and the prover has failed, so that the solver gets more effort. */
+    boolean isHard;
     /** How often a lemma of its support was given up. */
     int setbacks;
 
@@ -49,6 +53,11 @@ final class ProofGraphNode {
         return keeps.map(it -> it.lemma().property.isPresent()).orElse(true);
     }
 
+    /** The lemmas with which small groups have shown no counterexample. */
+    List<CandidateLemma.AtPoint> assumed() {
+        return SupportingLemmaFinder.joined(support, perhaps);
+    }
+
     void reopen() {
         status = Status.OPEN;
         support = List.of();
@@ -60,6 +69,7 @@ final class ProofGraphNode {
         form = other;
         cover = new CounterexampleCover();
         setbacks = 0;
+        isHard = false;
         reopen();
     }
 }

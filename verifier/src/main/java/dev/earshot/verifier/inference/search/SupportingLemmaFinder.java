@@ -20,14 +20,6 @@ import java.util.stream.Stream;
 
 /** Finds a few lemmas that the examples allow, and from which a goal follows in small groups. */
 final class SupportingLemmaFinder {
-    /**
-     * Lemmas against all counterexamples to a goal.
-     *
-     * @param needed those that the goal is known to need
-     * @param perhaps others that were assumed, if the solver gave up and so did not tell whether they are needed
-     */
-    record Support(List<CandidateLemma.AtPoint> needed, List<CandidateLemma.AtPoint> perhaps) {}
-
     /** A lemma that needs more new ones, or more counterexamples, is a bad choice. */
     private static final int MOST_NEW = 5;
 
@@ -36,6 +28,9 @@ final class SupportingLemmaFinder {
     private static final int FOR_CLAIMS = 4;
     /** After so many counterexamples the best lemma stays, so that the choice converges. */
     private static final int SETTLING = 12;
+
+    /** Of so many counterexamples that known clauses exclude, one is searched for further clauses. */
+    private static final int SEARCHED = 3;
 
     private static final int LARGE_POOL = 600;
 
@@ -80,7 +75,7 @@ final class SupportingLemmaFinder {
      * @param free lemmas that are in use
      * @param likely lemmas that are preferred to new ones, the most welcome first
      */
-    Optional<Support> support(
+    Optional<List<CandidateLemma.AtPoint>> support(
             ProofGraphNode goal, List<CandidateLemma.AtPoint> free, Supplier<List<CandidateLemma.AtPoint>> likely) {
         List<CandidateLemma.AtPoint> known = free;
         InductionChecker.Answer answer = induction.check(goal, known);
@@ -94,7 +89,7 @@ final class SupportingLemmaFinder {
         }
         if (answer.counterexample().isPresent()
                 && !goal.isClaimed()
-                && goal.keeps.filter(refuter::refutes).isPresent()) {
+                && refuter.refutes(goal.keeps.orElseThrow(), answer.n())) {
             return Optional.empty();
         }
         if (answer.counterexample().isPresent() && examples.isOfPhaseStart(goal.form.round())) {
@@ -124,11 +119,37 @@ final class SupportingLemmaFinder {
                 answer = induction.check(goal, joined(known, chosen));
             }
         }
-        Support support = answer.isGivenUp()
-                ? new Support(joined(free, chosen), known)
-                : new Support(minimal(goal, answer.needed(), free, chosen), List.of());
-        support.needed().stream().filter(chosen::contains).forEach(it -> tried.add(it.lemma()));
-        return Optional.of(support);
+        chosen.forEach(it -> tried.add(it.lemma()));
+        goal.isCostly = answer.isCostly();
+        if (!answer.isCostly()) {
+            return Optional.of(minimal(goal, answer.needed(), free, chosen));
+        }
+        List<CandidateLemma.AtPoint> sure =
+                answer.needed().stream().filter(free::contains).toList();
+        return Optional.of(sufficient(goal, joined(sure, chosen), joined(known, chosen)));
+    }
+
+    /**
+     * Adds one of the known lemmas against each counterexample. Where the solver takes long to tell that a goal holds,
+     * it is still quick to find those.
+     */
+    private List<CandidateLemma.AtPoint> sufficient(
+            ProofGraphNode goal, List<CandidateLemma.AtPoint> start, List<CandidateLemma.AtPoint> known) {
+        List<CandidateLemma.AtPoint> needed = new ArrayList<>(start);
+        goal.keeps.filter(it -> known.contains(it) && !start.contains(it)).ifPresent(needed::add);
+        while (!needed.containsAll(known)) {
+            Optional<Structure> step =
+                    induction.check(goal, needed).counterexample().map(Supplier::get);
+            if (step.isEmpty()) {
+                break;
+            }
+            needed.addAll(known.stream()
+                    .filter(it -> !needed.contains(it) && it.isFalseIn(step.get()))
+                    .findFirst()
+                    .map(List::of)
+                    .orElse(known));
+        }
+        return needed.stream().distinct().toList();
     }
 
     static List<CandidateLemma.AtPoint> joined(List<CandidateLemma.AtPoint> one, List<CandidateLemma.AtPoint> other) {
@@ -246,7 +267,7 @@ final class SupportingLemmaFinder {
         private boolean separate(List<LiteralValuation> start) {
             pool.conjecturesAgainst(start, point).forEach(this::prefer);
             List<CandidateClause> excluding = goal.cover.add(start);
-            if (!excluding.isEmpty() && states < 3) {
+            if (!excluding.isEmpty() && states % SEARCHED != 0) {
                 return true;
             }
             counterexamples += excluding.isEmpty() ? 1 : 0;
