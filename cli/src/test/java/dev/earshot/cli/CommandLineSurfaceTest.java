@@ -45,6 +45,9 @@ class CommandLineSurfaceTest {
     private static final Path LISTS = Repository.root().resolve("cli/src/test/api");
     private static final String ECHO = Echo.class.getName();
 
+    /** Those of commands that the first release did not have. */
+    private static final Set<String> LATER_TOPICS = Set.of("deriving");
+
     @TempDir
     Path folder;
 
@@ -299,12 +302,14 @@ class CommandLineSurfaceTest {
             missing(topic, Set.of()).forEach(listed -> added.remove(listed.substring(listed.indexOf(": ") + 2)));
             Files.write(list, added);
         }
+        assertThat(missing(topic, Set.of())).as("the facts that any release lists").isNotEmpty();
     }
 
     /** The facts of all releases that are not among these, each after the name of its release. */
     private static List<String> missing(String topic, Set<String> facts) throws IOException {
-        String first = topic.equals("deriving") ? "0.7.0" : "20329b77";
-        assertThat(LISTS.resolve(first).resolve(topic + ".facts")).isNotEmptyFile();
+        if (!LATER_TOPICS.contains(topic)) {
+            assertThat(LISTS.resolve("20329b77").resolve(topic + ".facts")).isNotEmptyFile();
+        }
         List<String> missing = new ArrayList<>();
         try (Stream<Path> files = Files.walk(LISTS)) {
             for (Path list : files.filter(file -> file.endsWith(topic + ".facts"))
