@@ -138,6 +138,11 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             }
             List<Trace> found = search.runsUnder(condition);
             if (found.isEmpty()) {
+                progress.at(
+                        runs,
+                        runs + 1,
+                        "the search for runs under "
+                                + condition.stream().map(this::text).toList());
                 Report report = verified(condition);
                 verifications++;
                 // where an enforced condition reads a parameter, a point can also break an assumption
