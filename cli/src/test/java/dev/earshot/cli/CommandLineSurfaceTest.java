@@ -302,7 +302,9 @@ class CommandLineSurfaceTest {
             missing(topic, Set.of()).forEach(listed -> added.remove(listed.substring(listed.indexOf(": ") + 2)));
             Files.write(list, added);
         }
-        assertThat(missing(topic, Set.of())).as("the facts that any release lists").isNotEmpty();
+        assertThat(missing(topic, Set.of()))
+                .as("the facts that any release lists")
+                .isNotEmpty();
     }
 
     /** The facts of all releases that are not among these, each after the name of its release. */
