@@ -48,16 +48,19 @@ class VariantFamilyTest {
                 .toList();
         try (CompiledFamily family = new CompiledFamily(folder, variants)) {
             for (Variant variant : variants) {
-                assertThat(smallestGroup(family.protocol(variant)))
+                // the coordinator, those for the other value, and the holders of the decision that it hears and does
+                // not
+                int blocks = variant.shape() == VariantShape.FAST_THEN_CLASSIC ? 4 : 3;
+                assertThat(smallestGroup(family.protocol(variant), blocks))
                         .as("seed %d, %s", seed, variant)
                         .isEqualTo(variant.firstFailure());
             }
         }
     }
 
-    private static <P extends RoundProcess<?, ?>> OptionalInt smallestGroup(Protocol<P> protocol) {
+    private static <P extends RoundProcess<?, ?>> OptionalInt smallestGroup(Protocol<P> protocol, int blocks) {
         RoundSystem system = BlockSearchTest.read(protocol);
-        BlockBounds bounds = new BlockBounds(3, 2 * system.rounds().size(), 100, 3_000_000);
+        BlockBounds bounds = new BlockBounds(blocks, 2 * system.rounds().size(), 100, 3_000_000);
         Set<String> claims = Set.of("agreement");
         try (BlockSearch<P> search = new BlockSearch<>(new Prover(Settings.USUAL), protocol, system, claims, bounds)) {
             return search.smallest().stream()
