@@ -4,6 +4,7 @@ import dev.earshot.verifier.reduction.schemes.Instance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ final class Agenda {
     /** By how many instances of equal cost a batch may be larger. */
     private static final int LARGEST_BATCH = 60;
 
+    private record Sender(Instance instance, int conditions) {}
+
+    private final Map<Cell, Sender> senders = new HashMap<>();
     private final List<Deque<Runnable>> byCost = new ArrayList<>();
     private final Map<Instance, Integer> lacking = new LinkedHashMap<>();
     private final long mostSteps;
@@ -63,6 +67,23 @@ final class Agenda {
     void lacks(Instance instance) {
         lacking.putIfAbsent(instance, cost);
         cheapest = Math.min(cheapest, cost);
+    }
+
+    /**
+     * Asks for a sender in the mailbox. A batch has only the one with most conditions, who often satisfies the others too.
+     *
+     * @param conditions a measure of how much the instance says of the sender
+     */
+    void lacksSender(Cell mailbox, Instance instance, int conditions) {
+        Sender sender = new Sender(instance, conditions);
+        Sender earlier = senders.get(mailbox);
+        if (earlier == null || earlier.conditions() < sender.conditions()) {
+            if (earlier != null) {
+                lacking.remove(earlier.instance());
+            }
+            senders.put(mailbox, sender);
+            lacks(instance);
+        }
     }
 
     boolean lacksNothing() {

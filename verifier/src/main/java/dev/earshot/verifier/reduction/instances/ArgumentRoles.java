@@ -32,10 +32,14 @@ final class ArgumentRoles {
      * What a formula says of one of its variables.
      *
      * @param uses the applications that have it, and no later variable
-     * @param places where it stands inside the binders of the formula
+     * @param places where it stands as a receiver, or inside the binders of the formula
      * @param isKey whether it stands nowhere else
      */
-    record Subjects(List<Apply> uses, Set<Place> places, boolean isKey) {}
+    record Subjects(List<Apply> uses, Set<Place> places, boolean isKey) {
+        boolean isReceiver() {
+            return places.stream().anyMatch(it -> it.function().role() == Role.HEARD);
+        }
+    }
 
     private final BinderNames names;
     private final Map<Symbol, Reception> receptions = new HashMap<>();
@@ -62,7 +66,7 @@ final class ArgumentRoles {
         return rounds.getOrDefault(function, function);
     }
 
-    /** What the body says of the variable with this index; no uses if nothing tells when that matters. */
+    /** What the body says of the variable with this index; empty if nothing tells when that matters. */
     Subjects subjects(NamedBinder named, int index) {
         return subjects.computeIfAbsent(List.of(named.name(), index), any -> {
             Var variable = named.variables().get(index);
@@ -81,6 +85,8 @@ final class ArgumentRoles {
                         return new Subjects(List.of(), Set.of(), false);
                     }
                     inner.addAll(places(use.symbol(), position));
+                } else if (position == 0 && reception(use.symbol()) != null) {
+                    inner.addAll(places(use.symbol(), 0));
                 } else if (position >= 0) {
                     isKey = false;
                 }

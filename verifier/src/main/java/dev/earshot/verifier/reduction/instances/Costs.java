@@ -3,10 +3,10 @@ package dev.earshot.verifier.reduction.instances;
 /** The weights by which the search orders its instances. They decide how soon a proof is found, and nothing else. */
 final class Costs {
     /** A process that a field or a mailbox operation gives, or a witness in the goal or the code. */
-    static final int WITNESS = 1;
+    static final int WITNESS = 2;
 
     /** A witness in an invariant or an assumption. */
-    static final int SIDE_WITNESS = 3;
+    static final int SIDE_WITNESS = 4;
 
     /** A process in two sets. */
     static final int OVERLAP = 3;
@@ -38,8 +38,14 @@ final class Costs {
     /** What the step from a reason to a hypothesis that speaks of it adds. */
     static final int HOP = 1;
 
-    /** What a process adds that is in the mailboxes of different rounds, or in sets for different keys. */
-    static final int ROUNDS = 6;
+    /** What a process adds that is in the mailboxes of different rounds, in sets for different keys, or only outside sets. */
+    static final int UNRELATED = 6;
+
+    /** What a process adds that is in a mailbox of which nothing is asked. */
+    static final int BARE = 10;
+
+    /** What a process adds that is outside a mailbox, where only an assumption can make it heard. */
+    static final int UNHEARD = 2;
 
     /** What the witness of "some message is such" adds. A process that a count or an operation gives usually serves. */
     static final int GUARD = 3;
@@ -48,7 +54,7 @@ final class Costs {
     static final int SINGLE = 6;
 
     /** A scheme costs more from so many instances on, and again whenever their number doubles. */
-    private static final int WORN = 4;
+    private static final int WORN = 2;
 
     /** Beyond this cost the search gives up. */
     static final int MOST = 36;

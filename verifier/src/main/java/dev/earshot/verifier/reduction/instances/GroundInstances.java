@@ -12,6 +12,7 @@ import dev.earshot.verifier.reduction.schemes.NamedBinder;
 import dev.earshot.verifier.reduction.schemes.Scheme;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ final class GroundInstances {
     private final Map<Term, Ancestry> ancestries = new HashMap<>();
     private final Map<Symbol, List<Apply>> applications = new HashMap<>();
     private final Map<Term, Integer> numbers = new HashMap<>();
-    private final Map<Scheme, Integer> uses = new HashMap<>();
+    private final Map<Scheme, int[]> uses = new HashMap<>();
     private final Map<Sort, Term> arbitrary = new HashMap<>();
     private final Deque<Apply> unseen = new ArrayDeque<>();
 
@@ -54,9 +55,18 @@ final class GroundInstances {
         return ancestries.size();
     }
 
-    /** How many instances the scheme has. */
-    int uses(Scheme scheme) {
-        return uses.getOrDefault(scheme, 0);
+    /** How many instances of the scheme have witnesses that weigh no more than those in these values. */
+    int uses(Scheme scheme, List<Term> values) {
+        int[] byCost = uses.get(scheme);
+        return byCost == null ? 0 : Arrays.stream(byCost, 0, cost(values) + 1).sum();
+    }
+
+    private int cost(List<Term> values) {
+        Ancestry all = Ancestry.NONE;
+        for (Term value : values) {
+            all = all.with(ancestry(value));
+        }
+        return Math.min(all.cost(), Costs.MOST);
     }
 
     /** A number that orders the known applications. */
@@ -110,7 +120,7 @@ final class GroundInstances {
         if (!formulas.containsKey(instance)) {
             Term formula = instance.formula();
             formulas.put(instance, formula);
-            uses.merge(instance.scheme(), 1, Integer::sum);
+            uses.computeIfAbsent(instance.scheme(), any -> new int[Costs.MOST + 1])[cost(instance.values())]++;
             into.put(instance, formula);
             ancestry(formula);
         }

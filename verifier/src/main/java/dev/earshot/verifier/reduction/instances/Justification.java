@@ -245,14 +245,12 @@ final class Justification {
     /** Justifies the instance, or asks for it. */
     void need(Instance instance) {
         if (!followIfKnown(instance)) {
-            lack(instance, 0);
+            agenda.at(costOf(instance), () -> agenda.lacks(instance));
         }
     }
 
-    /** Asks for the instance, unless much cheaper ones are lacking too. */
-    void lack(Instance instance, int surcharge) {
-        int cost = agenda.cost() + surcharge + Costs.ofRepeating(instances.uses(instance.scheme()));
-        agenda.at(cost, () -> agenda.lacks(instance));
+    private int costOf(Instance lacking) {
+        return agenda.cost() + Costs.ofRepeating(instances.uses(lacking.scheme(), lacking.values()));
     }
 
     private void existential(NamedBinder some, Apply atom) {
@@ -267,7 +265,14 @@ final class Justification {
         int weight = instances.weightOfWitness(some, ancestry);
         agenda.at(ancestry.cost() + ancestry.surcharge() + weight + Math.min(weight, 1), () -> {
             if (!followIfKnown(witness) && !hasExample(some, binding)) {
-                lack(witness, mailbox(atom) != null ? Costs.GUARD : 0);
+                Cell mailbox = mailbox(atom);
+                if (mailbox == null) {
+                    need(witness);
+                } else {
+                    agenda.at(
+                            costOf(witness) + Costs.GUARD,
+                            () -> agenda.lacksSender(mailbox, witness, problem.conditions(some)));
+                }
             }
         });
     }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.schemes.Instance;
@@ -34,6 +35,9 @@ final class Overlaps {
     private final long n;
     private final List<LargeSet> sets = new ArrayList<>();
     private final Map<List<Object>, LargeSet> largest = new HashMap<>();
+
+    /** The mailboxes of which a count says something of each message. */
+    private final Set<Cell> examined = new HashSet<>();
 
     /** The mailboxes in which everybody is heard. */
     private final Set<Cell> full = new HashSet<>();
@@ -122,8 +126,12 @@ final class Overlaps {
      */
     private void justFailToMeet(List<LargeSet> pair) {
         Cell mailbox = pair.get(0).mailbox();
-        int surcharge = mailbox != null && Objects.equals(mailbox, pair.get(1).mailbox()) ? 0 : Costs.POINTS;
-        atEachProcess(pair, surcharge, process -> {
+        boolean isOfOneMailbox =
+                mailbox != null && Objects.equals(mailbox, pair.get(1).mailbox());
+        if (isOfOneMailbox) {
+            examined.add(mailbox);
+        }
+        atEachProcess(pair, isOfOneMailbox ? 0 : Costs.POINTS, process -> {
             if (!isIn(pair, 1, process) && pair.stream().anyMatch(set -> set.membership(process, valuation) == 0)) {
                 meet(pair, List.of(process), 2);
             }
@@ -175,17 +183,10 @@ final class Overlaps {
 
     /** Whether a process can be outside one of the mailboxes just by not being heard, which contradicts nothing. */
     private boolean isEvasive(List<LargeSet> chosen) {
-        for (LargeSet set : chosen) {
-            Cell mailbox = set.mailbox();
-            if (mailbox != null
-                    && !set.side().isInside()
-                    && !problem.isConstrained(mailbox.function())
-                    && !full.contains(mailbox)
-                    && chosen.stream().noneMatch(it -> it.side().isInside() && Objects.equals(mailbox, it.mailbox()))) {
-                return true;
-            }
-        }
-        return false;
+        return chosen.stream()
+                .anyMatch(set -> isUnheard(set, chosen)
+                        && !problem.isConstrained(
+                                Objects.requireNonNull(set.mailbox()).function()));
     }
 
     private void meet(List<LargeSet> chosen, List<Term> points, int depth) {
@@ -203,18 +204,73 @@ final class Overlaps {
                 || (points.isEmpty() && justification.processes().stream().anyMatch(it -> isIn(chosen, depth, it)))) {
             return;
         }
+        int repeating = known == null ? 0 : Costs.ofRepeating(instances.uses(known, values));
+        agenda.at(
+                agenda.cost() + surcharge(chosen) + repeating,
+                () -> lack(chosen, points, new Instance(problem.schemes.overlap(sides, points.size(), depth), values)));
+    }
+
+    /** A process in one part of a mailbox, and otherwise only in fixed groups, is just a sender. */
+    private void lack(List<LargeSet> chosen, List<Term> points, Instance overlap) {
+        List<LargeSet> varying = chosen.stream()
+                .filter(set -> !problem.isFixed(set.side().count()))
+                .toList();
+        Cell mailbox = varying.size() == 1 && varying.get(0).side().isInside()
+                ? varying.get(0).mailbox()
+                : null;
+        if (mailbox == null || !points.isEmpty()) {
+            agenda.lacks(overlap);
+        } else {
+            agenda.lacksSender(
+                    mailbox,
+                    overlap,
+                    chosen.stream()
+                            .mapToInt(set -> problem.conditions(set.side().count()))
+                            .sum());
+        }
+    }
+
+    /** How unlikely it is that a process in these sets contradicts anything. */
+    private int surcharge(List<LargeSet> chosen) {
         long rounds = chosen.stream()
                 .map(LargeSet::mailbox)
                 .filter(Objects::nonNull)
                 .map(Cell::function)
                 .distinct()
                 .count();
-        int surcharge =
-                rounds > 1 || keys(chosen) > 1 ? Costs.ROUNDS : chosen.size() == 1 && rounds == 0 ? Costs.SINGLE : 0;
-        int repeating = known == null ? 0 : Costs.ofRepeating(instances.uses(known));
-        agenda.at(
-                agenda.cost() + surcharge + repeating,
-                () -> agenda.lacks(new Instance(problem.schemes.overlap(sides, points.size(), depth), values)));
+        if (chosen.stream().anyMatch(set -> isBare(set, chosen))) {
+            return Costs.BARE;
+        }
+        if (rounds > 1
+                || keys(chosen) > 1
+                || (chosen.size() > 1
+                        && chosen.stream().noneMatch(set -> set.side().isInside()))) {
+            return Costs.UNRELATED;
+        }
+        if (chosen.stream().anyMatch(set -> isUnheard(set, chosen))) {
+            return Costs.UNHEARD;
+        }
+        return chosen.size() == 1 && rounds == 0 ? Costs.SINGLE : 0;
+    }
+
+    /** Whether the set is a whole mailbox, of whose messages neither the other sets nor the code say anything. */
+    private boolean isBare(LargeSet set, List<LargeSet> chosen) {
+        Cell mailbox = set.mailbox();
+        return mailbox != null
+                && set.side().isInside()
+                && set.side().count().body().operands(Operator.AND).size() == 1
+                && !examined.contains(mailbox)
+                && !justification.universals().examines(mailbox)
+                && chosen.stream().noneMatch(it -> !it.side().isInside() && Objects.equals(mailbox, it.mailbox()));
+    }
+
+    /** Whether a process can be in the set by not being heard, as far as the chosen sets tell. */
+    private boolean isUnheard(LargeSet set, List<LargeSet> chosen) {
+        Cell mailbox = set.mailbox();
+        return mailbox != null
+                && !set.side().isInside()
+                && !full.contains(mailbox)
+                && chosen.stream().noneMatch(it -> it.side().isInside() && Objects.equals(mailbox, it.mailbox()));
     }
 
     private long keys(List<LargeSet> chosen) {

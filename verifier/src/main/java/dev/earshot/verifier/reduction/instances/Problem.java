@@ -52,6 +52,7 @@ final class Problem {
     private final Set<Function> central = new HashSet<>();
 
     private final Map<Function, Boolean> counting = new HashMap<>();
+    private final Map<Function, Boolean> fixed = new HashMap<>();
     private final Set<Function> constrained = new HashSet<>();
     private final Map<Term, Integer> intricacies = new HashMap<>();
     private final Set<Function> ofGoal = new HashSet<>();
@@ -114,7 +115,17 @@ final class Problem {
                 > 1;
     }
 
-    private boolean isFixed(NamedBinder count) {
+    /** A measure of how much the body says. */
+    int conditions(NamedBinder named) {
+        return named.body().operands(Operator.AND).size() + intricacy(named.body());
+    }
+
+    /** Whether the count depends neither on the state nor on a mailbox, as that of the liars does not. */
+    boolean isFixed(NamedBinder count) {
+        return fixed.computeIfAbsent(count.name(), any -> hasNoState(count));
+    }
+
+    private boolean hasNoState(NamedBinder count) {
         Set<Function> functions = new HashSet<>();
         collect(count.body(), functions, any -> true);
         return roles.reception(count.name()) == null

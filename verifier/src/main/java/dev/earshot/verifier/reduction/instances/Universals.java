@@ -35,6 +35,7 @@ final class Universals {
     private final Agenda agenda;
     private final Topics topics;
     private final Justification justification;
+    private final Set<Cell> examined = new HashSet<>();
     private final Set<Long> counted = new HashSet<>();
     private final Map<Object, Domain> domains = new HashMap<>();
     private final boolean hasValueVariables;
@@ -87,6 +88,11 @@ final class Universals {
                 side.isInside() ? 1 : 0,
                 Binding.of(side.count(), count),
                 instances.ancestry(count)));
+    }
+
+    /** Whether the goal or the code says something of each message in the mailbox. */
+    boolean examines(Cell mailbox) {
+        return examined.contains(mailbox);
     }
 
     /** A reason has this count, so its values are worth counting elsewhere. */
@@ -144,6 +150,9 @@ final class Universals {
         Object kind = sort == Sort.PID ? sort : problem.kinds().ofVariable(universal.named(), index);
         Domain domain = domain(kind);
         domain.universals.add(universal);
+        if (problem.isCentral(universal.named().name())) {
+            noteMailboxes(universal, index);
+        }
         domain.members.values().forEach(individual -> bind(universal, individual));
         if (domain.universals.size() == 1) {
             agenda.at(agenda.cost() + Costs.UNMENTIONED, () -> {
@@ -151,6 +160,15 @@ final class Universals {
                     admit(kind, instances.arbitrary(sort));
                 }
             });
+        }
+    }
+
+    private void noteMailboxes(Universal universal, int index) {
+        for (Apply use : problem.roles.subjects(universal.named(), index).uses()) {
+            Cell mailbox = topics.mailbox(use, universal.binding());
+            if (mailbox != null) {
+                examined.add(mailbox);
+            }
         }
     }
 
@@ -167,9 +185,10 @@ final class Universals {
             Binding binding = universal.binding().with(index, individual);
             Runnable test = () -> test(new Universal(named, universal.scheme(), universal.wanted(), binding, ancestry));
             ArgumentRoles.Subjects subjects = problem.roles.subjects(named, index);
-            boolean isUrgent =
-                    subjects.isKey() ? instances.ancestry(individual).cost() == 0 : problem.isCentral(named.name());
-            if (isUrgent || subjects.uses().isEmpty()) {
+            boolean isUrgent = subjects.isKey()
+                    ? !subjects.isReceiver() && instances.ancestry(individual).cost() == 0
+                    : problem.isCentral(named.name());
+            if (isUrgent || (subjects.uses().isEmpty() && subjects.places().isEmpty())) {
                 test.run();
             } else {
                 topics.whenRaised(subjects, binding, individual, binding.firstUnbound() < 0 ? Costs.HOP : 0, test);
