@@ -194,6 +194,7 @@ final class Justification {
             use.arguments().forEach(argument -> follow(argument, binding));
         }
         if (ground == null) {
+            topics.raiseGuessed(use, binding);
             return;
         }
         topics.raise(ground);
@@ -277,12 +278,13 @@ final class Justification {
         });
     }
 
-    /** Whether an individual satisfies the body already. That is then justified. */
+    /** Whether an individual satisfies the body, if need be by being heard. That is then justified. */
     private boolean hasExample(NamedBinder some, Binding binding) {
         if (some.variables().size() == 1 && some.variables().get(0).sort() == Sort.PID) {
             for (Term process : processes()) {
-                if (valuation.of(some.body(), binding.with(0, process)) == 1) {
-                    follow(some.body(), binding.with(0, process));
+                Binding example = binding.with(0, process);
+                if (valuation.byHearing(() -> valuation.achieves(some.body(), 1, example))) {
+                    follow(some.body(), example);
                     return true;
                 }
             }

@@ -22,6 +22,11 @@ record LargeSet(
         return Binding.of(side.count(), count).with(0, process);
     }
 
+    /** Whether the process is a member, if need be after guesses. */
+    boolean achieves(Term process, Valuation valuation) {
+        return valuation.achieves(side.count().body(), side.isInside() ? 1 : 0, at(process));
+    }
+
     /** 1 if the process is a member, 0 if it is none, and else {@link Valuation#OPEN}. */
     long membership(Term process, Valuation valuation) {
         long value = valuation.of(side.count().body(), at(process));

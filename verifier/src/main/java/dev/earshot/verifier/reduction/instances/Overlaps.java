@@ -8,6 +8,7 @@ import dev.earshot.verifier.reduction.schemes.Instance;
 import dev.earshot.verifier.reduction.schemes.Scheme;
 import dev.earshot.verifier.reduction.schemes.Schemes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,7 +133,9 @@ final class Overlaps {
             examined.add(mailbox);
         }
         atEachProcess(pair, isOfOneMailbox ? 0 : Costs.POINTS, process -> {
-            if (!isIn(pair, 1, process) && pair.stream().anyMatch(set -> set.membership(process, valuation) == 0)) {
+            if (!isIn(pair, 1, process)
+                    && pair.stream().noneMatch(set -> !set.side().isInside() && canJoin(List.of(set), process))
+                    && pair.stream().anyMatch(set -> set.membership(process, valuation) == 0)) {
                 meet(pair, List.of(process), 2);
             }
         });
@@ -201,7 +204,7 @@ final class Overlaps {
         List<Schemes.Side> sides = ordered.stream().map(LargeSet::side).toList();
         Scheme known = problem.schemes.overlapIfMade(sides, points.size(), depth);
         if ((known != null && justification.followIfKnown(new Instance(known, values)))
-                || (points.isEmpty() && justification.processes().stream().anyMatch(it -> isIn(chosen, depth, it)))) {
+                || (points.isEmpty() && hasExample(chosen, depth))) {
             return;
         }
         int repeating = known == null ? 0 : Costs.ofRepeating(instances.uses(known, values));
@@ -282,6 +285,19 @@ final class Overlaps {
             }
         }
         return keys.size();
+    }
+
+    /** Most overlaps contradict nothing: some individual is in the sets already, or could as well be heard. */
+    private boolean hasExample(List<LargeSet> chosen, int depth) {
+        Collection<Term> processes = justification.processes();
+        return processes.stream().anyMatch(it -> isIn(chosen, depth, it))
+                || (depth > 1 && depth == chosen.size() && processes.stream().anyMatch(it -> canJoin(chosen, it)));
+    }
+
+    /** Whether the process is in all the sets if it is heard where the model leaves that open. That is then justified. */
+    private boolean canJoin(List<LargeSet> chosen, Term process) {
+        return valuation.byHearing(() -> chosen.stream().allMatch(set -> set.achieves(process, valuation)))
+                && isIn(chosen, chosen.size(), process);
     }
 
     /** Whether the process is in so many of the sets already. That is then justified. */

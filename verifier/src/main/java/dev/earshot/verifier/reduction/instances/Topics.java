@@ -56,6 +56,11 @@ final class Topics {
         }
     }
 
+    /** A reason has this application, whose value was guessed. */
+    void raiseGuessed(Apply use, Binding binding) {
+        raise(cell(use, binding));
+    }
+
     /**
      * Does the work once a reason speaks of one of the subjects, and else much later.
      *

@@ -4,6 +4,7 @@ import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,7 @@ final class Valuation {
     private final Map<Cell, Long> guesses = new HashMap<>();
     private final List<Cell> guessed = new ArrayList<>();
     private int misses;
+    private boolean guessesOnlyHearing;
 
     Valuation(Problem problem, GroundInstances instances, ToLongFunction<Term> model, Agenda agenda) {
         this.problem = problem;
@@ -174,8 +177,20 @@ final class Valuation {
         if (value != OPEN || !(formula instanceof Apply apply)) {
             return value == wanted;
         }
+        return keptIf(() -> byGuesses(apply, wanted, binding));
+    }
+
+    /** Whether the attempt succeeds if it may guess only who hears whom. These guesses are then kept. */
+    boolean byHearing(BooleanSupplier attempt) {
+        guessesOnlyHearing = true;
+        boolean isAchieved = keptIf(attempt);
+        guessesOnlyHearing = false;
+        return isAchieved;
+    }
+
+    private boolean keptIf(BooleanSupplier attempt) {
         int before = guessed.size();
-        if (byGuesses(apply, wanted, binding)) {
+        if (attempt.getAsBoolean()) {
             return true;
         }
         while (guessed.size() > before) {
@@ -238,7 +253,10 @@ final class Valuation {
     }
 
     private boolean guess(Term term, long value, Binding binding) {
-        Cell cell = term instanceof Apply use && use.symbol() instanceof Function function && problem.isFree(function)
+        Cell cell = term instanceof Apply use
+                        && use.symbol() instanceof Function function
+                        && problem.isFree(function)
+                        && (!guessesOnlyHearing || function.role() == Role.HEARD)
                 ? cell(use, binding)
                 : null;
         if (cell != null) {
