@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Derives the schemes of one refutation in one kernel. A false scheme gets a satisfiable ground step. */
+/** Derives the schemes of one refutation in one kernel. A false scheme gets a satisfiable ground step. It changes nothing of
+ * the search, so several threads may each derive the same refutation. */
 public final class SchemeDeriver {
     private final Kernel kernel;
     private final BinderNames names;
     private final Map<Function, DerivedFact> definitions = new HashMap<>();
+    private int exceptions;
 
     public SchemeDeriver(Kernel kernel, BinderNames names) {
         this.kernel = kernel;
@@ -59,7 +61,9 @@ public final class SchemeDeriver {
 
     /** A process that no scheme speaks of, for an application of the rule Count. */
     Term exception(List<Var> parameters) {
-        return Terms.apply(names.fresh("exception", parameters, Sort.PID, Role.SKOLEM), List.<Term>copyOf(parameters));
+        List<Sort> sorts = parameters.stream().map(Var::sort).toList();
+        Function exception = Function.of("exception " + ++exceptions, sorts, Sort.PID, Role.SKOLEM);
+        return Terms.apply(exception, List.<Term>copyOf(parameters));
     }
 
     private DerivedFact definition(NamedBinder named) {
