@@ -71,7 +71,7 @@ class PluralityProofsTest {
                     .proofObligations().stream()
                             .filter(it -> it.kind() != Obligation.Kind.POSSIBLE)
                             .map(composed::sequent)
-                            .filter(it -> !(prover.briefly(it) instanceof Outcome.Proved))
+                            .filter(it -> !(ProofSearch.Goal.briefly(prover, it) instanceof Outcome.Proved))
                             .map(Sequent::name)
                             .findFirst();
         }
