@@ -166,7 +166,7 @@ class LogExperimentTest {
         refused("--csv no/runs.csv", "--csv no/runs.csv cannot be written; name a file in a folder that exists");
         refused(
                 "--loss 1",
-                "the members do not found the log within 100 timeouts; lower --loss or --delay, or raise --timeout");
+                "the members do not bootstrap the log within 100 timeouts; lower --loss or --delay, or raise --timeout");
         refused(
                 "--load window(2000000)",
                 "a run has more than 1000000 commands, which is the limit; shorten --duration, lower --load, or give"

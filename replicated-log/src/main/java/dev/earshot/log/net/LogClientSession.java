@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings({"FutureReturnValueIgnored", "ReferenceEquality"})
 public final class LogClientSession {
+    private static final String CHECK_MEMBERS = "; check its name, and that a majority of its members runs it";
+
     private static final int TICKS_PER_TIMEOUT = 8;
 
     /** The bytes that a slow link carries to a member, and on to the others, in a timeout. */
@@ -42,7 +44,7 @@ public final class LogClientSession {
     private @Nullable Contact candidate;
     private @Nullable HostPort leaderTried;
     private long leaderTriedAt;
-    private String trouble = "no member has answered";
+    private String trouble = "no member has answered" + CHECK_MEMBERS;
     private long timeout = TimeUnit.SECONDS.toNanos(1);
     private long movedAt;
     private long repeatedAt;
@@ -151,7 +153,7 @@ public final class LogClientSession {
 
     private String overdue() {
         return "the log '" + self.address() + "' gave no answer for " + TimeUnit.NANOSECONDS.toMillis(patience)
-                + " ms: " + trouble + "; check its name, and that a majority of its members runs it";
+                + " ms: " + trouble;
     }
 
     private void retry(Contact contact, long now) {
@@ -204,7 +206,7 @@ public final class LogClientSession {
     /** Learns the members' addresses, and begins to move to the leader. */
     private void learn(Contact from, ReplicaStatus position) {
         if (position.members().isEmpty()) {
-            trouble = from.name + " has not bootstrapped or joined it yet";
+            trouble = from.name + " has not bootstrapped or joined it yet; a new log needs all its members up";
             return;
         }
         addresses = new ArrayList<>(seeds);
@@ -220,7 +222,10 @@ public final class LogClientSession {
                 self.notices().accept("cannot connect to " + member.seat().name() + ": " + e.getMessage());
             }
         }
-        trouble = from.name + (leader == null ? " knows no leader" : " says that " + position.leader() + " leads");
+        trouble = position.leader() == null
+                ? from.name + " knows no leader, as when no majority of the voters is up; earshot log status says why"
+                : from.name + " says that " + position.leader() + " leads; see whether " + position.leader()
+                        + " can be reached from here, and whether earshot log status shows a lag or a slow disk";
         long now = System.nanoTime();
         boolean wasTried = leader != null && leader.equals(leaderTried) && now - leaderTriedAt < 2 * timeout;
         if (leader != null && !from.name.equals(position.leader()) && !wasTried) {
@@ -273,7 +278,7 @@ public final class LogClientSession {
 
         void closed() {
             if (this == current || (this == candidate && current == null)) {
-                trouble = connection.failure();
+                trouble = connection.failure() + CHECK_MEMBERS;
             }
             current = this == current ? null : current;
             candidate = this == candidate ? null : candidate;

@@ -149,7 +149,7 @@ final class ProgressTracker {
             return "; " + host.name + " learns, and does not vote";
         }
         return own.role() == ConfiguredMember.Role.VOTER && !election.isSelf(own)
-                ? "; this " + host.name + " has a new disk, and votes again after catching up"
+                ? "; " + host.name + " has a new folder, and votes again after catching up"
                 : "";
     }
 

@@ -295,7 +295,8 @@ public final class Replica {
             founding = new LogBootstrap(host, log, peers);
             host.inform(
                     log,
-                    "has no state here; waits to join it, or for all of " + host.founders.keySet() + " to found it");
+                    "has no state here; it is fetched if another member has it, and otherwise bootstrapped once all of "
+                            + host.founders.keySet() + " are up");
             contactFounders();
         } else {
             window.recover(states.values());
@@ -440,7 +441,8 @@ public final class Replica {
 
     private void receiveBlank(ReplicaPeer from, LogPacket packet, LogMessage message) {
         if (message instanceof LogMessage.NotFounded blank && founding != null && !founding.heard(from, blank)) {
-            warn(from.name() + " was given other founders than " + host.founders + "; give all the same");
+            warn(from.name() + " was started with another list of members than " + host.founders
+                    + ", so the log cannot be bootstrapped; start all members with the same list");
         } else if (message instanceof LogMessage.Genesis genesis && founding != null && !snapshots.isWriting()) {
             found(new WalEntry.Founded(packet.lineage(), genesis.config()));
         } else if (message instanceof LogMessage.Piece piece) {

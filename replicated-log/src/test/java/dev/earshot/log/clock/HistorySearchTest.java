@@ -33,7 +33,7 @@ class HistorySearchTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void they_hold_for_three_voters_with_three_events(int slice) {
-        passes(new HistorySearch(Release.PRESENT, 3).all(3, slice, 4), 500_000);
+        passes(new HistorySearch(Release.PRESENT, 3).all(3, slice, 4), 400_000);
     }
 
     @Tag("heavy")

@@ -264,7 +264,7 @@ class ReplicaHostTest {
         assertThat(lines)
                 .containsSubsequence(
                         "log a: at index 0, p0 leads the voters [p0, p1, p2], and [p3] will vote after catching up;"
-                                + " this p2 has a new disk, and votes again after catching up",
+                                + " p2 has a new folder, and votes again after catching up",
                         "p1 is unreachable",
                         "log a: reaches no majority of the voters",
                         "p1 is reachable",
@@ -290,6 +290,13 @@ class ReplicaHostTest {
                         "the log a has stopped: an invariant is broken in slot " + slot + ": " + what
                                 + "; keep the folders of all members; verify the protocol if it is your own, and otherwise report this");
         assertThat(other.stopped()).isNull();
+    }
+
+    @Test
+    void a_member_without_state_says_what_it_waits_for() {
+        assertThat(lines)
+                .containsExactly("log a: has no state here; it is fetched if another member has it, and otherwise"
+                        + " bootstrapped once all of [p0, p1, p2] are up");
     }
 
     @Test

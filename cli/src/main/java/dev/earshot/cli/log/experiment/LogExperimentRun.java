@@ -62,7 +62,7 @@ final class LogExperimentRun {
     Map<LogExperimentMetric, Double> measure() {
         long patience = TIMEOUTS_TO_WAIT * conditions.timeout();
         if (!time.run(patience, () -> members.stream().allMatch(member -> member.replica.isReady()))) {
-            throw new InputException("the members do not found the log within " + TIMEOUTS_TO_WAIT
+            throw new InputException("the members do not bootstrap the log within " + TIMEOUTS_TO_WAIT
                     + " timeouts; lower --loss or --delay, or raise --timeout");
         }
         watchLeader();
