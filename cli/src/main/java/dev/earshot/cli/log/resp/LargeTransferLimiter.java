@@ -23,6 +23,9 @@ final class LargeTransferLimiter {
     /** The bytes that connections use or have reserved beyond their shares. */
     private long committed;
 
+    /** The part of those that they use. */
+    private long inUse;
+
     private int holders;
 
     LargeTransferLimiter(int connections, long bytes) {
@@ -60,6 +63,7 @@ final class LargeTransferLimiter {
 
         /** The connection now holds so many bytes. */
         void uses(long bytes) {
+            inUse += Math.max(0, bytes - share) - Math.max(0, used - share);
             used = bytes;
             count();
             admit();
@@ -99,6 +103,18 @@ final class LargeTransferLimiter {
             committed -= counted;
             counted = Math.max(0, Math.max(used, reserved) - share);
             committed += counted;
+        }
+
+        /**
+         * The connection has read what there was. Unless it waits, or unfinished requests leave too little room for turns,
+         * it passes its turn on and need not ask before more bytes come. Says whether that is so.
+         */
+        boolean rests() {
+            boolean rests = !waiting.contains(this) && inUse <= 3 * budget / 8;
+            if (rests) {
+                release();
+            }
+            return rests;
         }
 
         /** Passes the turn on, or stops waiting for it. */

@@ -100,6 +100,10 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     private long held;
     private boolean inFlight;
     private boolean ending;
+
+    /** Whether it asks for a turn only when more bytes have come. */
+    private boolean isResting;
+
     private int reserved;
     private boolean hasAwaitedUpgrade;
 
@@ -179,6 +183,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
 
     private void received(int bytes) {
         pace.received(bytes);
+        isResting = false;
         if (unfinished() > share) {
             account();
             mayRead();
@@ -213,8 +218,8 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
 
     /** Stops reading unless the queue has room, and what is being read is small, only trickles, or may grow. */
     private boolean mayRead() {
-        boolean may =
-                queued < RUN_BYTES && (ending || unfinished() <= share || pace.isStalled() || turn.take(expected()));
+        boolean needsNoTurn = ending || unfinished() <= share || isResting || pace.isStalled();
+        boolean may = queued < RUN_BYTES && (needsNoTurn || turn.take(expected()));
         if (!may) {
             channel.config().setAutoRead(false);
             pace.heldUp();
@@ -250,6 +255,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        isResting = unfinished() > share && parked.isEmpty() && turn.rests();
         proceed();
     }
 

@@ -153,6 +153,17 @@ class LargeTransferLimiterTest {
     }
 
     @Test
+    void a_client_that_has_sent_little_of_the_budget_passes_its_turn_on_before_a_second_has_passed() throws Exception {
+        try (RawRespClient wire = connect(served.service(0))) {
+            assertThat(wire.ask("MULTI", "SET k " + "x".repeat(50_000))).containsExactly("+OK", "+QUEUED");
+
+            assertThat(thread.submit(() -> turns.new Turn(() -> {}).take(BUDGET))
+                            .get())
+                    .isTrue();
+        }
+    }
+
+    @Test
     void turns_reserve_only_what_they_need_and_are_given_in_order() {
         List<Integer> granted = new ArrayList<>();
         List<LargeTransferLimiter.Turn> all = new ArrayList<>();
