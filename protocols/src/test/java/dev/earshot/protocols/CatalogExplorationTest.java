@@ -97,8 +97,8 @@ class CatalogExplorationTest {
     @ParameterizedTest
     @CsvSource({
         "OneThirdRule, 7, 2566, EXPLORED n=7 values=2",
-        "LastVoting, 3, 278634, EXPLORED n=3 values=2",
-        "ShortLastVoting, 3, 189714, EXPLORED n=3 values=2",
+        "LastVoting, 3, 12024, EXPLORED n=3 values=2",
+        "ShortLastVoting, 3, 7740, EXPLORED n=3 values=2",
         "TwoPhaseCommit, 4, 10388, EXPLORED n=4 values=2"
     })
     void every_claim_holds_in_exactly_these_states_among_more(String name, int n, long states, String strength) {
@@ -107,7 +107,7 @@ class CatalogExplorationTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @CsvSource({"LastVoting, 4, 13612144, EXPLORED n=4 values=2"})
+    @CsvSource({"LastVoting, 4, 175328, EXPLORED n=4 values=2"})
     void every_claim_of_last_voting_holds_among_four(String name, int n, long states, String strength) {
         every_claim_holds_in_exactly_these_states_among_more(name, n, states, strength);
     }

@@ -88,7 +88,7 @@ class NamedStatesTest {
                                         "a step claim",
                                         "",
                                         NOTE,
-                                        "spec.step(\"few\", (b, a) -> b.none(p -> p.heard.containsKey(Pid.of(2)) && a.at(p).heard.isEmpty()));"),
+                                        "spec.step(\"few\", (b, a) -> b.none(p -> p.heard.containsKey(Pid.of(2)) && p.id().index() == 0 && a.at(p).heard.isEmpty()));"),
                                 noting(
                                         "an assumption",
                                         "",

@@ -39,6 +39,9 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
     /** To copy the classes and to learn pays only if the budget leaves room for so many times the states. */
     private static final int ROOM = 16;
 
+    /** To run all code under every renaming pays only in a search that is so many times larger. */
+    private static final int FOR_NAMES = 25;
+
     private enum Stage {
         /** The search is small. */
         SMALL,
@@ -93,6 +96,10 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
     private boolean hasNames;
 
     private boolean permutesNames;
+    /** The number of states from which on names inside fields are permuted. */
+    private final long dueForNames;
+
+    private boolean triesNames;
     /** From so many states on, fields are forgotten although updates still lead to new situations. */
     private long patience;
 
@@ -105,6 +112,7 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
                 && setup.origin().isEmpty()
                 && code.doubt().isEmpty();
         this.due = applies ? scale.abstracted() : Long.MAX_VALUE;
+        this.dueForNames = applies ? FOR_NAMES * scale.abstracted() : Long.MAX_VALUE;
     }
 
     /** The plan for the next search, from one on the real classes that keeps all fields. */
@@ -114,7 +122,7 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
         if (stage == Stage.LARGE && ranks != null && plan.clocks() != null) {
             plan = plan.withClocks(ranks);
         }
-        permutesNames = stage == Stage.LARGE && hasNames && plan.couldPermuteNames();
+        permutesNames = triesNames && hasNames && plan.couldPermuteNames();
         plan = permutesNames ? plan.withNamesPermuted() : plan;
         trace = null;
         if (copy == null) {
@@ -144,6 +152,14 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
         if (stage == Stage.LEARNING) {
             return hasLearnt(search);
         }
+        if (stage == Stage.LARGE
+                && hasNames
+                && !triesNames
+                && search.size() >= dueForNames
+                && search.plan().couldPermuteNames()) {
+            triesNames = true;
+            return true;
+        }
         if (search.size() < due || !search.mayGrowBy(stage == Stage.SMALL ? ROOM : GROWTH)) {
             return false;
         }
@@ -160,11 +176,11 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
                 .map(traced -> new Copy(traced, seen))
                 .orElse(null);
         stage = copy == null ? Stage.LARGE : Stage.LEARNING;
-        return copy != null || leavesOutOtherThings(search);
+        return copy != null || leavesOutOtherThings();
     }
 
-    private boolean leavesOutOtherThings(Search<P> search) {
-        return decision >= 0 || ranks != null || (hasNames && search.plan().couldPermuteNames());
+    private boolean leavesOutOtherThings() {
+        return decision >= 0 || ranks != null;
     }
 
     private boolean hasLearnt(Search<P> search) {
@@ -182,7 +198,7 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
         }
 
         stage = Stage.LARGE;
-        return forgetsMore(search) || leavesOutOtherThings(search);
+        return forgetsMore(search) || leavesOutOtherThings();
     }
 
     private boolean forgetsMore(Search<P> search) {

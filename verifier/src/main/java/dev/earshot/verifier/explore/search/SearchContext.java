@@ -36,9 +36,6 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     /** The number of successors between two checks for cancellation; a state may have millions. */
     private static final int STEPS_UNTIL_CHECKED = 1_000;
 
-    /** An update takes about as long as so many successors. */
-    private static final int EXECUTION = 4;
-
     private final Setup<P> setup;
     private final SearchSpace<P> plan;
     private final StateLayout layout;
@@ -263,7 +260,8 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
 
     /** Counts what this thread remembers, for others to read. */
     void weigh() {
-        effort = successors + EXECUTION * step.executions();
+        // an update takes about as long as one successor for each value that its state holds
+        effort = successors + plan.locals().meanValues() * step.executions();
         bytes = step.bytes()
                 + expander.bytes()
                 + checks.bytes()

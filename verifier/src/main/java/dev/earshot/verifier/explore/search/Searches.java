@@ -174,9 +174,10 @@ public final class Searches<P extends RoundProcess<?, ?>> {
             failedClocks++;
         } else if (end instanceof GlobalView.Unanswered) {
             classes = false;
-        } else if (!(end instanceof Search.Refine
-                || end instanceof Search.Outgrown
-                || abstractions.retractsFailure())) {
+        } else if (end instanceof Search.Outgrown) {
+            // to run out of bits late would repeat a long search
+            bits = Math.max(bits, Short.SIZE);
+        } else if (!(end instanceof Search.Refine || abstractions.retractsFailure())) {
             if (end instanceof LinkageError error) {
                 throw error;
             }

@@ -18,6 +18,7 @@ public final class LocalStates {
     private volatile Object[][] values = new Object[64][];
     private int size;
     private volatile long bytes;
+    private long held;
 
     /** Starts with the states of others, under the same numbers; with none if null. */
     public LocalStates(LocalStates known) {
@@ -43,7 +44,9 @@ public final class LocalStates {
         }
         values[size] = state;
         ids.put(key, size);
-        bytes += Memory.OF_ENTRY + (state.length + elements(state)) * Memory.OF_VALUE;
+        long parts = state.length + elements(state);
+        held += parts;
+        bytes += Memory.OF_ENTRY + parts * Memory.OF_VALUE;
         return size++;
     }
 
@@ -63,6 +66,11 @@ public final class LocalStates {
     /** The approximate size of the states in bytes. */
     public long bytes() {
         return bytes;
+    }
+
+    /** How many fields and elements a state has on average, rounded up. */
+    public synchronized long meanValues() {
+        return 1 + held / Math.max(1, size);
     }
 
     /** The field values of a state; not to be changed. */

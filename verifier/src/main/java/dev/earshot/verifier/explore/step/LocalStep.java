@@ -10,6 +10,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Thrown;
+import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.BeyondLimits;
@@ -315,7 +316,11 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         }
         uncopied.refuseInMessage(message);
         messages.add(message);
-        messageKeys.add(key);
+        // a message stands for itself if nothing in it can change
+        messageKeys.add(
+                repeats || CompositeValues.any(message, part -> part != null && CompositeValues.canChange(part))
+                        ? key
+                        : message);
         messageIds.put(key, messages.size() - 1);
         return messages.size() - 1;
     }
