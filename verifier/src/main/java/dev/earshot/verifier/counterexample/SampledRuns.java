@@ -5,7 +5,6 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
@@ -483,7 +482,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
             }
             return trace.violation()
                     .filter(violation -> violation.claim().equals(hit.violated()))
-                    .map(any -> shrunk(instance, trace.schedule(), hit.violated()));
+                    .map(any -> shrunk(instance, trace));
         } catch (ProtocolException | StepException e) {
             return Optional.empty();
         }
@@ -494,11 +493,12 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         return Trace.execute(never, hit.schedule(), hit.claim())
                 .violation()
                 .filter(violation -> violation.claim().equals(hit.claim()))
-                .map(any -> shrunk(never, hit.schedule(), hit.claim()))
+                .map(any -> Shrinker.of(never).within(SHRINKING).shrink(hit.schedule(), hit.claim()))
                 .map(trace -> Trace.execute(instance, trace.schedule(), ""));
     }
 
-    private Trace shrunk(Protocol<P> instance, Schedule schedule, String violated) {
-        return Shrinker.of(instance).within(SHRINKING).shrink(schedule, violated);
+    /** If the code does not repeat the run, the result says so. */
+    private Trace shrunk(Protocol<P> instance, Trace run) {
+        return Shrinker.of(instance).within(SHRINKING).shrink(run);
     }
 }
