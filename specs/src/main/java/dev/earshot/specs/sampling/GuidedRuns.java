@@ -86,6 +86,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
     private LongUnaryOperator reshaped = LongUnaryOperator.identity();
     private Supplier<List<Object>> nextInputs;
     private long effort;
+    private Optional<ProtocolException> firstError = Optional.empty();
     private long roundsMade;
     private int longest;
 
@@ -197,9 +198,17 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
                 return run.from(rare.get(), end);
             }
             return origin.isPresent() ? run.from(origin.get(), end) : run.fromInputs(end);
-        } catch (ProtocolException | Lockstep.Unalterable e) {
+        } catch (ProtocolException e) {
+            firstError = firstError.or(() -> Optional.of(e));
+            return Optional.empty();
+        } catch (Lockstep.Unalterable e) {
             return Optional.empty();
         }
+    }
+
+    /** The first error that ended a run without a result, such as a claim that threw. */
+    public Optional<ProtocolException> firstError() {
+        return firstError;
     }
 
     private Protocol<P> watch(Set<String> claims) {

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -165,7 +164,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final BoundaryParameterSampler<P> parameters;
     private final Set<String> claims = new HashSet<>();
     private final Map<String, Trace> found = new LinkedHashMap<>();
-    private final Map<Group, Optional<GuidedRuns<P>>> groups = new HashMap<>();
+    private final Map<Group, Optional<GuidedRuns<P>>> groups = new LinkedHashMap<>();
     /** By group size, the effort that it may still spend; a long run leaves a debt. */
     private final long[] credit = new long[LARGEST_LEAST + 1];
 
@@ -211,7 +210,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         Map<String, Trace> runs = new LinkedHashMap<>();
         found.forEach((claim, trace) ->
                 runs.put(claim.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : claim, trace));
-        return new Result(Collections.unmodifiableMap(runs), searched());
+        return new Result(Collections.unmodifiableMap(runs), searched() + error());
     }
 
     private String searched() {
@@ -223,6 +222,17 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
                         sampled.getCount(),
                         sampledSizes(),
                         longest);
+    }
+
+    /** A claim that throws is neither true nor false, so the run is no result. The author still has to know of it. */
+    private String error() {
+        return groups.entrySet().stream()
+                .sorted(Comparator.comparing(group -> group.getKey().n()))
+                .flatMap(group -> group.getValue().flatMap(GuidedRuns::firstError).stream()
+                        .map(error -> "; but a run with n=" + group.getKey().n() + " ended in an error: "
+                                + error.getMessage()))
+                .findFirst()
+                .orElse("");
     }
 
     /** The far groups are named apart, since those before them were left out. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.runs;
 
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which claims a run may still break, by what the proofs and the searches have shown. For one thread at a time. */
 final class OpenClaims {
@@ -84,6 +86,13 @@ final class OpenClaims {
                 .filter(ProofObligation::isFoundation)
                 .anyMatch(each ->
                         failing.contains(each.claim()) || findings.broken().containsKey(each.claim()));
+    }
+
+    /** Whether the code of a claim may throw. Only a run that evaluates the claim shows that, even if its formula is proved. */
+    boolean mayClaimThrow() {
+        return Stream.concat(screened.keySet().stream(), failed.keySet().stream())
+                .map(ProofObligation::origin)
+                .anyMatch(origin -> origin == OperationOrigin.STATE_CLAIM || origin == OperationOrigin.STEP_CLAIM);
     }
 
     boolean isSettled() {

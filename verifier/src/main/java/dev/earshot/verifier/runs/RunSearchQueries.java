@@ -12,6 +12,7 @@ import dev.earshot.verifier.runs.RunSearchQuery.Goal;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -338,6 +339,9 @@ final class RunSearchQueries {
             system.terminations().forEach(chain -> claims.add(chain.name()));
             claims.add(Obligations.DEFINEDNESS);
             claims.removeIf(claim -> !doubts.isOpen(claim));
+            if (doubts.mayClaimThrow() && !findings.isRefuted()) {
+                claims.addAll(doubts.named(claim -> claim.kind() != StatedClaim.Kind.REACHABLE));
+            }
             sampled.put(stage, engine.search(sampling(Goal.BREAK, claims, stage, Set.of())));
         }
     }

@@ -23,6 +23,7 @@ import dev.earshot.verifier.obligation.Obligations;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -250,5 +251,20 @@ class SampledRunsTest {
 
         assertThat(SampledRuns.search(protocol, Set.of("agreement"), Stage.THOROUGH, () -> true))
                 .isEqualTo(new SampledRuns.Result(Map.of(), "no random run could be made"));
+    }
+
+    @Test
+    @Tag("medium")
+    void a_claim_that_throws_in_a_run_is_named() {
+        Protocol<Lax> protocol = Protocol.of(() -> new Lax(0))
+                .withClaims(spec -> spec.property("divides", g -> g.forAll(p -> 0 / (p.n() - 3) == 0)));
+        SampledRuns.SamplingFocus few = new SampledRuns.SamplingFocus(2, 3, 2, OptionalInt.empty(), Set.of());
+
+        SampledRuns.Result result =
+                SampledRuns.search(protocol, Set.of("divides"), SampledRuns.Stage.BRIEF, few, () -> false);
+
+        assertThat(result.runs()).isEmpty();
+        assertThat(result.searched())
+                .contains("; but a run with n=3 ended in an error: ", "divides", "ArithmeticException");
     }
 }
