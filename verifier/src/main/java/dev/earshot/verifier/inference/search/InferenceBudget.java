@@ -16,6 +16,8 @@ final class InferenceBudget {
     /** The most for one search among blocks. */
     static final long AMONG_BLOCKS = 500_000;
 
+    private static final long LEMMAS_GIVEN_UP = 100;
+
     /** Ends a search whose budget is spent, or that is cancelled. */
     static final class BudgetSpentException extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -43,6 +45,11 @@ final class InferenceBudget {
      */
     void startGoal(double share) {
         limit = Math.min(spent + (long) (share * units), units - Math.max(0, units - spent) / 4);
+    }
+
+    /** Charges for a lemma that is given up. A search that gives up dozens seldom succeeds, however cheap they were. */
+    void giveUpLemma() {
+        spend(units / LEMMAS_GIVEN_UP);
     }
 
     long spent() {

@@ -193,14 +193,10 @@ public final class InvariantSearch {
             LemmaRefuter refuter = new LemmaRefuter(goals.system, grammar, induction, examples);
             SupportingLemmaFinder supporter =
                     new SupportingLemmaFinder(grammar, examples, induction, refuter, pool, cones, budget);
-            ProofGraph graph = new ProofGraph(
-                    goals,
-                    new ProofEscalation(induction, forAll, pool, progress),
-                    examples,
-                    supporter,
-                    pool,
-                    cones,
-                    progress);
+            boolean hasLiars =
+                    system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
+            ProofEscalation escalation = new ProofEscalation(induction, forAll, pool, hasLiars, progress);
+            ProofGraph graph = new ProofGraph(goals, escalation, examples, supporter, pool, cones, progress);
             InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget);
             Set<String> taken = FoundNames.taken(system);
             taken.addAll(reserved.names());

@@ -65,6 +65,12 @@ final class LemmaPool {
                 CandidateClause.key(term), any -> new CandidateLemma(clause, term, clause.cost(grammar)));
     }
 
+    /** Rejects the lemma at a point. */
+    void giveUp(CandidateLemma.AtPoint lemma) {
+        lemma.lemma().reject(lemma.point());
+        budget.giveUpLemma();
+    }
+
     boolean isBasic(CandidateLemma lemma) {
         return basics.values().stream().anyMatch(it -> it.contains(lemma));
     }

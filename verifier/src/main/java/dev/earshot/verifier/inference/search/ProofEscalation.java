@@ -21,8 +21,11 @@ final class ProofEscalation {
     private final LemmaPool pool;
     private final InvariantSearchListener progress;
 
-    /** A composed goal gets all searches for instances before it is cut, until one was cut nevertheless. */
-    private boolean persists = true;
+    /** With altered messages, a composed proof that is not found soon is seldom found later. */
+    private final boolean hasLiars;
+
+    /** Once one goal has been cut, the lemmas between the rounds are there, and to cut another costs little. */
+    private boolean hasCut;
 
     /** A conjecture is probably true, so it gets the prover's long attempts, until those have failed once. */
     private boolean isPatient = true;
@@ -32,7 +35,13 @@ final class ProofEscalation {
 
     private boolean hasPostponed;
 
-    ProofEscalation(InductionChecker induction, GoalProver prover, LemmaPool pool, InvariantSearchListener progress) {
+    ProofEscalation(
+            InductionChecker induction,
+            GoalProver prover,
+            LemmaPool pool,
+            boolean hasLiars,
+            InvariantSearchListener progress) {
+        this.hasLiars = hasLiars;
         this.induction = induction;
         this.prover = prover;
         this.pool = pool;
@@ -59,6 +68,9 @@ final class ProofEscalation {
         if (isProved(goal, lean, Attempt.GLANCE) || isReopened(goal, induction.failsInAnotherGroup(goal))) {
             return true;
         }
+        if (hasCut && goal.form.hearsInSeveralRounds()) {
+            return cut(goal);
+        }
         // a larger group may need any lemma, and a property may spare the prover an argument that it cannot find
         goal.perhaps = joined(free, likely.get()).stream()
                 .filter(it -> !SpecStatementWriter.speaksOfStart(it.term()))
@@ -72,7 +84,7 @@ final class ProofEscalation {
     /** The other strategies seldom follow several rounds, and take long to fail. */
     private boolean proveSeveralRounds(ProofGraphNode goal, List<CandidateLemma.AtPoint> lean) {
         goal.perhaps = List.of();
-        return (persists && isProved(goal, lean, Attempt.PERSISTENT)) || cut(goal);
+        return (!hasLiars && isProved(goal, lean, Attempt.PERSISTENT)) || cut(goal);
     }
 
     private boolean proveOneRound(ProofGraphNode goal, List<CandidateLemma.AtPoint> lean) {
@@ -126,7 +138,7 @@ final class ProofEscalation {
         if (!goal.form.isComposed()) {
             return false;
         }
-        persists = false;
+        hasCut = true;
         goal.restate(goal.single);
         return true;
     }

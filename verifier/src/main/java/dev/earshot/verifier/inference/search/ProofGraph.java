@@ -174,7 +174,7 @@ final class ProofGraph {
     private boolean reject(CandidateLemma.AtPoint failed, ProofObligation obligation) {
         CandidateLemma lemma = failed.lemma();
         boolean isRefuted = !isPlausible(failed);
-        lemma.reject(failed.point());
+        pool.giveUp(failed);
         if (!isRefuted && !goals.points.isGap(failed.point()) && !pool.isBasic(lemma)) {
             // to establish it anew in each phase takes lemmas that merely restate it
             IntStream.range(0, goals.rounds()).forEach(lemma::reject);
