@@ -184,6 +184,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 with,
                 obligations,
                 options,
+                inference == VerificationBackend.InferenceMode.PROVE,
                 results,
                 scheduler,
                 this::executor,

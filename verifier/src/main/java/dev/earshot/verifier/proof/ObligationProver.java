@@ -59,6 +59,7 @@ public final class ObligationProver {
     private final Session session;
     private final List<ProofObligation> obligations;
     private final Options options;
+    private final boolean infers;
     private final TaskResultCache results;
     private final VerificationScheduler scheduler;
     private final Verdict.Proved proved;
@@ -94,6 +95,7 @@ public final class ObligationProver {
 
     /**
      * @param prover that of the session
+     * @param infers whether the verification infers the invariants that open obligations lack
      * @param executors run the counterexamples; there is none for an obligation whose goal no code can evaluate
      * @param culprits which tell the part of a claim that is false
      * @param told is given each obligation as soon as it is decided
@@ -103,6 +105,7 @@ public final class ObligationProver {
             Prover prover,
             List<ProofObligation> obligations,
             Options options,
+            boolean infers,
             TaskResultCache results,
             VerificationScheduler scheduler,
             Function<ProofObligation, Optional<Counterexamples<?>>> executors,
@@ -112,6 +115,7 @@ public final class ObligationProver {
         this.session = session;
         this.obligations = obligations;
         this.options = options;
+        this.infers = infers;
         this.results = results;
         this.scheduler = scheduler;
         this.proved = ObligationDecision.proved(session.model());
@@ -284,6 +288,11 @@ public final class ObligationProver {
                 : prove(obligation, patience, budget, start);
     }
 
+    /** Inference cuts a composed form that resists the short attempts, which costs less than the long ones. */
+    private boolean grants(LongAttemptBudget budget, Form form) {
+        return budget.grants(form.asked()) && !(infers && form.composed().isPresent());
+    }
+
     /** What is proved without a failing invariant depends on more than this obligation. */
     private boolean isPure(Form form) {
         return !remainder.hasProved(form.asked().alternatives().get(0));
@@ -307,7 +316,7 @@ public final class ObligationProver {
     private Optional<ObligationDecision> fromStore(Form form, Patience patience, LongAttemptBudget budget, long start) {
         ProofObligation obligation = form.single();
         return stored(form.asked(), patience)
-                .filter(proof -> isPure(form) && (!proof.isLong() || budget.grants(obligation)))
+                .filter(proof -> isPure(form) && (!proof.isLong() || grants(budget, form)))
                 .map(proof -> new ObligationDecision(
                         report(obligation, proved, proof.effort(), start, true),
                         Optional.of(obligation.alternatives().get(proof.alternative())),
@@ -436,7 +445,7 @@ public final class ObligationProver {
         Optional<SmallGroups> small = boundedCheck.small(asked);
         Optional<Unproved> before = failures(form, patience)
                 .flatMap(TaskResultCache.Entry::find)
-                .filter(it -> it.text().equals(text(asked)) && it.wasGranted() == budget.grants(asked));
+                .filter(it -> it.text().equals(text(asked)) && it.wasGranted() == grants(budget, form));
         if (before.isPresent()) {
             return new Attempt(
                     before.get().outcome(), -1, before.get().outcome().effort(), true);
@@ -448,7 +457,7 @@ public final class ObligationProver {
                 outcome = session.prove(sequent);
             } else {
                 outcome = isPure(form)
-                        ? boundedCheck.prove(asked, patience, () -> needsLong.getAsBoolean() && budget.grants(asked))
+                        ? boundedCheck.prove(asked, patience, () -> needsLong.getAsBoolean() && grants(budget, form))
                         : session.prove(small.get(), patience);
             }
             effort += outcome.effort();
@@ -507,7 +516,7 @@ public final class ObligationProver {
         } else if (outcome instanceof Outcome.Unknown open && !attempt.isRecalled()) {
             failures(form, patience)
                     .filter(TaskResultCache.Entry::isStored)
-                    .ifPresent(it -> it.keep(new Unproved(open, text(asked), budget.grants(asked))));
+                    .ifPresent(it -> it.keep(new Unproved(open, text(asked), grants(budget, form))));
         }
         return new ObligationDecision(
                 report(form.single(), verdict, attempt.effort(), start, attempt.isRecalled()),

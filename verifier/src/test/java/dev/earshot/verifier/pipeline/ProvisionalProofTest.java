@@ -133,6 +133,7 @@ class ProvisionalProofTest {
                     prover,
                     List.of(planted),
                     options,
+                    false,
                     new TaskResultCache(store, () -> false),
                     scheduler,
                     any -> Optional.of(
