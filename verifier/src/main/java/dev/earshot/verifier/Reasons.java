@@ -45,7 +45,8 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
      *
      * @param claim its name
      * @param open the obligations for which no proof was found
-     * @param invariants the invariants and lemmas that its proofs used besides itself, by name, with the rounds in which they were used
+     * @param invariants the invariants and lemmas that its proofs used besides itself, by name, with the rounds of those
+     *     proofs; a proof may use a premise in an earlier round of its phase
      * @param assumptions the same of assumptions and constraints
      */
     public record Reason(
