@@ -27,11 +27,14 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.WitnessInstantiation;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
@@ -170,6 +173,16 @@ class GuidanceTest {
 
     private Outcome outcome(RoundSystem system, String name) {
         return prover.prove(obligation(system, name).alternatives().get(0));
+    }
+
+    /** Without the strategy that needs no guidance for these small examples. */
+    private Outcome byPatterns(RoundSystem system, String name) {
+        Sequent sequent = obligation(system, name).alternatives().get(0);
+        List<ProofStrategy> strategies = ProofStrategy.TABLE.stream()
+                .filter(it -> !it.encoding().has(EncodingFeature.BY_MODELS))
+                .toList();
+        return new ProofSearch.Goal(prover, sequent, strategies)
+                .prove(prover.searched(List.of(sequent), 1).get(0), Prover.Patience.WHOLE);
     }
 
     private static List<String> premises(RoundSystem system, String name) {
@@ -383,19 +396,19 @@ class GuidanceTest {
             Poll.premises(spec);
         });
 
-        assertThat(outcome(poll(Poll::tallies), "Tally keeps: an option has a fifth"))
+        assertThat(byPatterns(poll(Poll::tallies), "Tally keeps: an option has a fifth"))
                 .isInstanceOf(Outcome.Unknown.class);
         assertThat(Obligations.of(guided))
                 .filteredOn(each -> each.kind() == Obligation.Kind.KEPT)
                 .hasSize(4)
-                .allSatisfy(each -> assertThat(outcome(guided, each.name())).isInstanceOf(Outcome.Proved.class));
+                .allSatisfy(each -> assertThat(byPatterns(guided, each.name())).isInstanceOf(Outcome.Proved.class));
     }
 
     @Test
     @Tag("slow")
     void naming_the_invariants_gives_a_proof_that_an_irrelevant_one_prevents() {
-        Outcome plain = outcome(read(Protocol.of(LargeTally::new, LargeTally::claims)), "Tally keeps: adds up");
-        Outcome guided = outcome(
+        Outcome plain = byPatterns(read(Protocol.of(LargeTally::new, LargeTally::claims)), "Tally keeps: adds up");
+        Outcome guided = byPatterns(
                 read(Protocol.of(LargeTally::new, spec -> {
                     LargeTally.claims(spec);
                     spec.proof("adds up").using("range");
@@ -404,6 +417,15 @@ class GuidanceTest {
 
         assertThat(guided).isInstanceOf(Outcome.Proved.class);
         assertThat(plain).isInstanceOf(Outcome.Unknown.class);
+    }
+
+    @Test
+    @Tag("slow")
+    void instances_that_models_choose_prove_both_without_guidance() {
+        assertThat(outcome(poll(Poll::tallies), "Tally keeps: an option has a fifth"))
+                .isInstanceOf(Outcome.Proved.class);
+        assertThat(outcome(read(Protocol.of(LargeTally::new, LargeTally::claims)), "Tally keeps: adds up"))
+                .isInstanceOf(Outcome.Proved.class);
     }
 
     @Test

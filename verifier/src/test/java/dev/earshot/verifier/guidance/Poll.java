@@ -9,7 +9,7 @@ import dev.earshot.specs.Spec;
 import java.util.List;
 import java.util.Optional;
 
-/** Processes in a ring tally the votes for five options. Its claims are true, and hard to prove without guidance. */
+/** Processes in a ring tally the votes for five options. Its claims are true, and show each kind of guidance. */
 final class Poll extends RoundProcess<Poll.Option, Integer> {
     enum Option {
         A,
