@@ -3,6 +3,7 @@ package dev.earshot.verifier.thresholds;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.blocks.BlockBounds;
 import dev.earshot.verifier.blocks.BlockSearch;
 import dev.earshot.verifier.formula.Term;
@@ -90,11 +91,28 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
                 : runs;
     }
 
-    /** The smallest run in which one inequality of the condition fails by one, and the others hold. */
+    /**
+     * The smallest run in which one inequality of the condition fails by one, and the others hold. With a threshold of 0,
+     * code often throws on an empty mailbox. That does not show why the inequality is needed, so a run against a claim with
+     * positive parameters is preferred to it.
+     */
     Optional<Trace> runIfWeakened(List<Inequality> condition, Inequality weakened) {
         Term others =
                 formula(condition.stream().filter(it -> !it.equals(weakened)).toList());
-        return first(search -> search.smallest(Terms.and(others, weakened.justMissed(variables))));
+        Term missed = Terms.and(others, weakened.justMissed(variables));
+        Optional<Trace> smallest = first(search -> search.smallest(missed));
+        if (smallest.filter(UnsafePointSearch::throwsInCode).isEmpty()) {
+            return smallest;
+        }
+        Term positive = Terms.and(
+                variables.stream().map(it -> Terms.ge(it, Terms.integer(1))).toList());
+        return first(search -> search.smallest(Terms.and(missed, positive)))
+                .filter(run -> !throwsInCode(run))
+                .or(() -> smallest);
+    }
+
+    private static boolean throwsInCode(Trace run) {
+        return run.violation().orElseThrow().claim().equals(Violation.DEFINEDNESS);
     }
 
     /** The solver's effort so far. */
