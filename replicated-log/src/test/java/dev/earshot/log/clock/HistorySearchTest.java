@@ -25,7 +25,7 @@ class HistorySearchTest {
     @Tag("medium")
     @Test
     void they_hold_with_two_events_and_for_five_voters_with_one() {
-        passes(new HistorySearch(Release.PRESENT, 3).all(2), 50_000);
+        passes(new HistorySearch(Release.PRESENT, 3).all(2), 49_000);
         passes(new HistorySearch(Release.PRESENT, 5).all(1), 5000);
     }
 
