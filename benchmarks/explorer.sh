@@ -24,7 +24,7 @@ three=(--claim agreement --claim validity --claim irrevocability)
 measure() {
   local label=$1 seconds states
   shift
-  seconds=$({ time (ulimit -t "${LIMIT:-60}" && "$@" >out 2>&1 || :); } 2>&1 | awk 'END { printf "%.1f", $1 + $2 }')
+  seconds=$({ time (ulimit -t "${LIMIT:-60}"; "$@" >out 2>&1 || :); } 2>&1 | awk 'END { printf "%.1f", $1 + $2 }')
   states=$(sed -n -e 's/.*first reached.* = \([0-9,]*\).*/\1/p' -e 's/^ *\([0-9]*\) states, stored.*/\1/p' \
     -e 's/^holds states=//p' out)
   printf '%-48s %6s CPU-s  %s\n' "$label" "$seconds" "${states:-not finished}"
