@@ -24,7 +24,7 @@ class LastVotingFloorTest {
         assertStoresTheSame(5, 3);
     }
 
-    @Tag("heavy")
+    @Tag("slow")
     @Test
     void so_it_does_among_seven_processes() {
         assertStoresTheSame(7, 2);
