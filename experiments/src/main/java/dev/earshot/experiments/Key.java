@@ -1,6 +1,7 @@
 package dev.earshot.experiments;
 
 import dev.earshot.runtime.notation.Policies;
+import dev.earshot.runtime.progress.RuleSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -145,8 +146,12 @@ public enum Key {
             "What closes rounds, in place of catch-up",
             "default",
             "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser"),
-    /** Which release's rules the runtime follows. */
-    RULES("rules", "The release whose rules the runtime follows", "0.6", "0.6, or 0.5 to repeat an earlier study"),
+    /** Which rules the runtime follows. */
+    RULES(
+            "rules",
+            "The rules that the runtime follows",
+            RuleSet.DEFAULT.row(),
+            "those of a release, 0.5 or 0.6, or plain for rounds without help; single rules are switched as in 0.6 - fallback or plain + telling"),
     /** For how long instances are proposed. */
     DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s");
 
@@ -211,6 +216,7 @@ public enum Key {
         return this == PROTOCOL
                 || this == N
                 || this == INSTANCES
+                || this == RULES
                 || LinkNotation.models(value).anyMatch(Models::hasContent);
     }
 

@@ -18,7 +18,7 @@ import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.runtime.progress.LegacyRuleTimeouts;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -205,6 +205,11 @@ public record Parameters(
         return synchronous ? policy.acknowledgingSynchrony() : policy;
     }
 
+    /** The rules of the runtime that are switched on. */
+    public RuleSet rules() {
+        return RuleSet.of(policy());
+    }
+
     /** What the reading of one value needs to know, and what became of it. */
     static final class Reading {
         /** More processes than anybody has. */
@@ -254,11 +259,8 @@ public record Parameters(
             ClockModel speeds = speeds(group);
             String inputs = read(Key.INPUTS, text -> oneOf(text, "different", "equal", "random"));
             TimeoutPolicy chosen = read(Key.TIMEOUT, models::timeout);
-            TimeoutPolicy timer = read(
-                    Key.RULES,
-                    text -> oneOf(text, "0.5", "0.6").equals(Key.RULES.byDefault())
-                            ? chosen
-                            : new LegacyRuleTimeouts(chosen));
+            RuleSet rules = Objects.requireNonNullElse(read(Key.RULES, RuleSet::parse), RuleSet.DEFAULT);
+            TimeoutPolicy timer = rules.over(chosen);
             TimeoutPolicy timeout = read(
                     Key.SYNCHRONISER,
                     text -> models.synchronised(
@@ -282,7 +284,8 @@ public record Parameters(
                     text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
             boolean paired = RunDesign.SHARED.equals(
                     read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
-            RunDesign whole = new RunDesign(0, 0, paired, duration, timer instanceof LegacyRuleTimeouts);
+            boolean former = rules.row().equals(RuleSet.RELEASE_0_5.row());
+            RunDesign whole = new RunDesign(0, 0, paired, duration, former);
             RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);

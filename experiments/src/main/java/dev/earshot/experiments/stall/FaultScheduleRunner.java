@@ -4,6 +4,7 @@ import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.ResultOrigins;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.stall.ScheduleOutcome.Kind;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.PidSet;
@@ -42,7 +43,8 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
     public FaultScheduleRunner(Setting base, Protocol<P> protocol, long seed, BooleanSupplier stop) {
         this.base = base;
         this.protocol = protocol;
-        this.perfect = new PerfectRoundsCheck<>(protocol);
+        this.perfect =
+                new PerfectRoundsCheck<>(protocol, base.parameters().rules().has(RuntimeRule.TELLING));
         this.seed = seed;
         this.stop = stop;
     }

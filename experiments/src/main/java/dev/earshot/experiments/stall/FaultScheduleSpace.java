@@ -76,7 +76,7 @@ public final class FaultScheduleSpace {
         Set<Kind> possible = synchronous ? EnumSet.of(Kind.PAUSE, Kind.CRASH) : EnumSet.allOf(Kind.class);
         this.kinds = possible.stream().filter(kinds::contains).toList();
         this.hasJournals = kinds.contains(Kind.RESTART);
-        this.perfect = new PerfectRoundsCheck<>(protocol);
+        this.perfect = new PerfectRoundsCheck<>(protocol, true);
         this.liars = liars;
     }
 

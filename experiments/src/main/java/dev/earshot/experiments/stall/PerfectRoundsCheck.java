@@ -25,9 +25,12 @@ final class PerfectRoundsCheck<P extends RoundProcess<?, ?>> {
     static final int PHASES = 20;
 
     private final Protocol<P> protocol;
+    private final boolean mayTell;
     private final Map<List<Object>, Boolean> tolerated = new HashMap<>();
 
-    PerfectRoundsCheck(Protocol<P> protocol) {
+    /** @param mayTell whether the rules of the runtime let results be told */
+    PerfectRoundsCheck(Protocol<P> protocol, boolean mayTell) {
+        this.mayTell = mayTell;
         this.protocol = protocol;
     }
 
@@ -104,6 +107,7 @@ final class PerfectRoundsCheck<P extends RoundProcess<?, ?>> {
         long count = live.stream().filter(p -> run.output(p).isPresent()).count();
         return count == live.size()
                 || (count > 0
+                        && mayTell
                         && protocol.telling().isOn()
                         && count >= protocol.telling().witnesses(run.now().at(Pid.of(0))));
     }

@@ -10,6 +10,7 @@ import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -80,7 +81,8 @@ public final class StallDiagnosis {
             lines.add("its good rounds could not be looked for: " + e.getMessage());
         }
         crashes(setting, PidSet.all(record.n()).minus(live)).ifPresent(lines::add);
-        if (!new PerfectRoundsCheck<>(protocol).wouldFinish(record, live)) {
+        if (!new PerfectRoundsCheck<>(protocol, setting.parameters().rules().has(RuntimeRule.TELLING))
+                .wouldFinish(record, live)) {
             lines.add("the algorithm itself seems to block: " + PerfectRoundsCheck.PHASES * (record.n() + 1)
                     + " more phases in which "
                     + Outage.names(live) + " can hear all live processes would give no result either"

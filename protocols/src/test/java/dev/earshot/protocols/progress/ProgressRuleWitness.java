@@ -1,8 +1,8 @@
 package dev.earshot.protocols.progress;
 
 import dev.earshot.experiments.run.SingleInstance;
-import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** For each rule of progress, a run that needs it. */
 @SuppressWarnings("ImmutableEnumChecker")
@@ -77,10 +77,14 @@ public enum ProgressRuleWitness {
 
     /** Whether every live process has a result in time, and no claim or assumption was broken. */
     public static boolean passes(String name) {
-        ProgressRuleWitness it = valueOf(name);
-        String[] lines = it.lines.toArray(new String[it.lines.size() + 1]);
-        lines[it.lines.size()] = "limit: " + Duration.ofSeconds(it.seconds).toMillis() + "ms";
-        SingleInstance<?> run = Schedules.run(Schedules.setting(it.algorithm, it.n, lines));
+        return valueOf(name).passesUnder("0.6");
+    }
+
+    /** The same under other rules than those for which the run was found. */
+    boolean passesUnder(String rules) {
+        String[] all = Stream.concat(lines.stream(), Stream.of("limit: " + seconds + "s", "rules: " + rules))
+                .toArray(String[]::new);
+        SingleInstance<?> run = Schedules.run(Schedules.setting(algorithm, n, all));
         return run.isDecided()
                 && !run.isFailing()
                 && run.episode().brokenAssumption().isEmpty();

@@ -13,7 +13,7 @@ import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.runtime.progress.LegacyRuleTimeouts;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -140,7 +140,7 @@ class WorstMembersTest {
     @Tag("heavy")
     @Test
     void the_former_rules_stall_members_too() {
-        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, new LegacyRuleTimeouts(DEFAULT), 2_000)
+        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, RuleSet.RELEASE_0_5.over(DEFAULT), 2_000)
                         .fate()
                         .kind())
                 .isEqualTo(ScheduleOutcome.Kind.STALLED);

@@ -8,6 +8,7 @@ package dev.earshot.runtime.core;
 final class AfterDecision {
     private final int roundsPerPhase;
     private final int linger;
+    private final boolean mayGoQuiet;
     private boolean begun;
     private boolean quiet;
     /** Up to this round it is awake, and up to this one because of somebody who is working. */
@@ -18,9 +19,10 @@ final class AfterDecision {
     private int quietTimeouts;
     private int resultRound;
 
-    AfterDecision(int roundsPerPhase, int linger) {
+    AfterDecision(int roundsPerPhase, int linger, boolean mayGoQuiet) {
         this.roundsPerPhase = roundsPerPhase;
         this.linger = linger;
+        this.mayGoQuiet = mayGoQuiet;
     }
 
     void clear() {
@@ -60,7 +62,7 @@ final class AfterDecision {
 
     /** A round begins; the process goes on without being asked up to the target. */
     void open(int round, int target) {
-        quiet = begun && round > awakeUntil && round >= target;
+        quiet = begun && mayGoQuiet && round > awakeUntil && round >= target;
     }
 
     /** Records another process's round and status; returns whether that ends the quiet period. */
@@ -86,7 +88,7 @@ final class AfterDecision {
 
     /** A timer ran out in a round that must stay open: quiet, unless somebody asked since the last one. */
     void stuck() {
-        quiet = begun && !askedLately;
+        quiet = begun && mayGoQuiet && !askedLately;
         askedLately = false;
     }
 }

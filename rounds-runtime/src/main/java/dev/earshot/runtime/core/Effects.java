@@ -1,6 +1,8 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Receives the effects that a machine requests as it runs. Calls allocate nothing. An implementation must not call the
@@ -24,6 +26,14 @@ public interface Effects {
     default PidSet suspected() {
         return PidSet.empty();
     }
+
+    /**
+     * A rule of the runtime has begun to act in this instance.
+     *
+     * @hidden
+     */
+    @Internal
+    default void helped(RuntimeRule rule) {}
 
     /** Send this to one other process. */
     void send(int to, int round, SenderStatus progress, Object payload);

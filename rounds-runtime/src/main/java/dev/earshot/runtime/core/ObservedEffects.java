@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -34,6 +35,12 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
     @Override
     public PidSet suspected() {
         return effects.suspected();
+    }
+
+    @Override
+    public void helped(RuntimeRule rule) {
+        observer.helped(self, rule);
+        effects.helped(rule);
     }
 
     @Override

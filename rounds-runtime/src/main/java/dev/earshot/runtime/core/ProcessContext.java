@@ -10,6 +10,8 @@ import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.TimedPhaseSchedule;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.LocalClaim;
@@ -240,7 +242,17 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     /** Whether an output may be {@linkplain Spec#allowTelling told} to a process that has none. */
     public boolean tells() {
-        return protocol.telling().isOn();
+        return regime.has(RuntimeRule.TELLING) && protocol.telling().isOn();
+    }
+
+    /**
+     * The rules that are switched on.
+     *
+     * @hidden
+     */
+    @Internal
+    public RuleSet rules() {
+        return regime.switches();
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.ProgressState;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.SentMessageArchive;
 import dev.earshot.runtime.progress.SwiftPacer;
 import dev.earshot.specs.CoordinatedProcess;
@@ -105,7 +106,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                         ? CatchUp.after(context.isSwift ? context.regime.liars() + 1 : 1)
                         : context.policy.catchUp());
         this.order = RoundOrder.of(host.process());
-        this.afterwards = new AfterDecision(host.roundsPerPhase(), context.policy.linger());
+        this.afterwards = new AfterDecision(
+                host.roundsPerPhase(), context.policy.linger(), context.regime.has(RuntimeRule.QUIET));
         this.timing = new Timing(context.timeouts, order);
     }
 
@@ -418,7 +420,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** A process that learns a result leaves, which a synchronous algorithm would take for one more crash. */
     boolean hasHelpedInVain(int round) {
-        return !context.regime.isFormer()
+        return context.regime.has(RuntimeRule.EARLY_TELLING)
                 && !context.regime.isSynchronous()
                 && (afterwards.isBeyondHelp(round) || hasTakenTooLong());
     }
@@ -512,12 +514,14 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void openUnderPace() {
-        if (pace().open(current, isCalled || hasTakenTooLong(), firstTimeout, now)) {
+        boolean hadFallenBack = pace().hasFallenBack();
+        if (pace.open(current, isCalled || hasTakenTooLong(), firstTimeout, now)) {
             // rounds that close too early never time out, so each block counts as a timeout
             timing.ranOut(kind);
         }
-        if (pace.hasFallenBack()) {
+        if (pace.hasFallenBack() && !hadFallenBack) {
             outbound.fallBack();
+            effects.helped(RuntimeRule.FALLBACK);
         }
     }
 
@@ -688,8 +692,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
-        if (!announce && !isTimed() && (cause == Cause.ENOUGH || !context.isSwift || context.regime.isFormer())) {
-            // a round that swift closed contains its wait, which grows with the timeout
+        if (!announce && !isTimed() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
             timing.observe(round, kind, now);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;
@@ -701,6 +704,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (!afterwards.hasBegun()) {
             readOutput(round);
         }
+    }
+
+    /** A round that swift closed contains its wait, which grows with the timeout. */
+    private boolean learnsFromCatchingUp() {
+        return !context.isSwift || !context.regime.has(RuntimeRule.UNLEARNED_WAITS);
     }
 
     private void readOutput(int round) {

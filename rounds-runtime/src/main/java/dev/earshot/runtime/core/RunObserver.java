@@ -1,9 +1,11 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Sees what one instance does at all its processes. Where processes run on several threads it is called from all of
@@ -40,6 +42,15 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
      * @since 0.7.0
      */
     default void learned(Pid p, Object value) {}
+
+    /**
+     * A rule of the runtime has begun to act at the process, as when it falls back to timed rounds. That may be told
+     * more than once.
+     *
+     * @hidden
+     */
+    @Internal
+    default void helped(Pid p, RuntimeRule rule) {}
 
     /**
      * The code of a round threw at the process, which takes no further part.
@@ -96,6 +107,12 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
             public void learned(Pid p, Object value) {
                 first.learned(p, value);
                 second.learned(p, value);
+            }
+
+            @Override
+            public void helped(Pid p, RuntimeRule rule) {
+                first.helped(p, rule);
+                second.helped(p, rule);
             }
 
             @Override

@@ -6,6 +6,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;
@@ -118,7 +119,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         Object result = live.result(number);
         boolean asks = asks(kind);
         // most who ask here have a result by now; only the others need to find out whether they may take this one
-        if (result != null && asks && context.protocol().telling().isPossible()) {
+        if (result != null && asks && mayTell()) {
             outbox.post(from, Batch.TOLD, number, 0, result, turn.now());
             return;
         }
@@ -128,6 +129,11 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         if (kind < Batch.DONE) {
             outbox.post(from, Batch.GONE, number, 0, null, turn.now());
         }
+    }
+
+    private boolean mayTell() {
+        return context.rules().has(RuntimeRule.TELLING)
+                && context.protocol().telling().isPossible();
     }
 
     /** Handles the messages that waited for these numbers, which are used. */

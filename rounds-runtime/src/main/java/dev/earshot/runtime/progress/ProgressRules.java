@@ -3,7 +3,6 @@ package dev.earshot.runtime.progress;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.SynchronisedTimeouts;
-import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
@@ -17,11 +16,11 @@ import dev.earshot.specs.lockstep.Protocol;
  * The progress rules that follow from an algorithm and a policy.
  *
  * @param timing which rounds are timed
- * @param isFormer whether the rules are those of release 0.5.0, or a script closes the rounds
+ * @param switches the rules that are switched on
  * @param isSynchronous whether a late message can make the algorithm's result wrong
  * @param liars how many of the others may lie about their rounds and results
  */
-public record ProgressRules(int n, Timing timing, boolean isFormer, boolean isSynchronous, int liars) {
+public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSynchronous, int liars) {
     /** Which rounds are timed. */
     public enum Timing {
         /** None: the policy has chosen other rules. */
@@ -34,17 +33,25 @@ public record ProgressRules(int n, Timing timing, boolean isFormer, boolean isSy
 
     /** The rules for a process that follows a script. */
     public static ProgressRules scripted(int n) {
-        return new ProgressRules(n, Timing.NEVER, true, false, 0);
+        return new ProgressRules(n, Timing.NEVER, RuleSet.RELEASE_0_5, false, 0);
     }
 
     /** The rules for a group of n. */
     public static ProgressRules of(Protocol<?> protocol, int n, RoundPolicy policy) {
-        TimeoutPolicy timeouts =
-                policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
+        RuleSet rules = RuleSet.of(policy);
         boolean synchronous = protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS;
-        return timeouts instanceof LegacyRuleTimeouts
-                ? new ProgressRules(n, Timing.NEVER, true, synchronous, 0)
-                : new ProgressRules(n, timing(policy, synchronous), false, synchronous, liars(protocol, n));
+        boolean hasTimedRounds = rules.has(synchronous ? RuntimeRule.SYNCHRONOUS_ROUNDS : RuntimeRule.FALLBACK);
+        return new ProgressRules(
+                n,
+                hasTimedRounds ? timing(policy, synchronous) : Timing.NEVER,
+                rules,
+                synchronous,
+                rules.has(RuntimeRule.LIAR_QUORUMS) ? liars(protocol, n) : 0);
+    }
+
+    /** Whether the rule is switched on. */
+    public boolean has(RuntimeRule rule) {
+        return switches.has(rule);
     }
 
     private static Timing timing(RoundPolicy policy, boolean synchronous) {
@@ -89,6 +96,6 @@ public record ProgressRules(int n, Timing timing, boolean isFormer, boolean isSy
 
     /** Whether every round says to whom it sends nothing, so that silence is not taken for a crash. */
     public boolean announcesAlways() {
-        return isSynchronous && !isFormer;
+        return isSynchronous && has(RuntimeRule.SYNCHRONOUS_ROUNDS);
     }
 }

@@ -124,7 +124,7 @@ public final class ProgressState {
                 && kept >= MessageRetention.LEAST_ROUNDS
                 && round + 1 >= kept
                 && firstTimeout < TimeoutPolicy.LONGEST.toNanos()
-                && !regime.isFormer()) {
+                && regime.has(RuntimeRule.RETENTION)) {
             retention = new MessageRetention(regime.n(), self, kept, others);
             archive = new SentMessageArchive(regime.n(), order, retention);
         }

@@ -4,6 +4,7 @@ import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -89,6 +90,14 @@ final class DurableStepObserver<P extends RoundProcess<?, ?>> implements RunObse
     @Override
     public void learned(Pid p, Object value) {
         pass(p, to -> to.learned(p, value));
+    }
+
+    @Override
+    public void helped(Pid p, RuntimeRule rule) {
+        // it is no step, so no crash undoes it
+        if (observer != null) {
+            observer.helped(p, rule);
+        }
     }
 
     @Override

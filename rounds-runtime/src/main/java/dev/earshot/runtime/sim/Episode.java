@@ -1,5 +1,6 @@
 package dev.earshot.runtime.sim;
 
+import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
@@ -8,12 +9,18 @@ import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One simulated instance, recorded and watched: when which process had which result, what all did, and whether claims
@@ -39,6 +46,7 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
     private final Recorder<P> recorder;
     private final CutWatch<P> watch;
     private final RunObserver<P> observer;
+    private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
     private ProcessFailure failure;
     private int missing;
 
@@ -50,7 +58,17 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
         this.missing = inputs.size();
         this.recorder = new Recorder<>(protocol, inputs);
         this.watch = new CutWatch<>(protocol, inputs, broken -> {});
-        this.observer = RunObserver.both(recorder, watch);
+        this.observer = RunObserver.both(RunObserver.both(recorder, watch), new HelpObserver());
+    }
+
+    private final class HelpObserver implements RunObserver<P> {
+        @Override
+        public void closed(Pid p, int round, PidSet heardOf, Cause cause, P process) {}
+
+        @Override
+        public void helped(Pid p, RuntimeRule rule) {
+            help.add(rule);
+        }
     }
 
     /** Starts an instance with this number and these inputs, of p0, p1, …, in the simulation, now. */
@@ -114,6 +132,16 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
     /** The result of the process, if it has one. */
     public Optional<Result> result(int process) {
         return Optional.ofNullable(results.get(process));
+    }
+
+    /**
+     * The rules of the runtime that have {@linkplain RunObserver#helped acted} at some process.
+     *
+     * @hidden
+     */
+    @Internal
+    public Set<RuntimeRule> help() {
+        return Collections.unmodifiableSet(help);
     }
 
     /** What the code of a round threw, if some did. */

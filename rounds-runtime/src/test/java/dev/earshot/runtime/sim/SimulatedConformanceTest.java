@@ -15,7 +15,7 @@ import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.runtime.progress.LegacyRuleTimeouts;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyBenOr;
@@ -249,7 +249,7 @@ class SimulatedConformanceTest {
     @Tag("medium")
     @Test
     void the_former_rules_give_the_runs_of_their_release() throws NoSuchAlgorithmException {
-        rules = LegacyRuleTimeouts::new;
+        rules = RuleSet.RELEASE_0_5::over;
 
         assertThat(fingerprint()).isEqualTo("""
                 0:false@128217351 false@129667076 false@134279735 false@129417713 messages 268 late 94

@@ -18,7 +18,7 @@ import dev.earshot.runtime.faults.Lies;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.runtime.progress.LegacyRuleTimeouts;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -154,7 +154,7 @@ class ToldResultsTest {
 
     @Test
     void among_f_lasting_liars_it_takes_f_plus_one_equal_words_under_any_rules() {
-        for (RoundPolicy policy : List.of(POLICY, POLICY.withTimeouts(new LegacyRuleTimeouts(POLICY.timeouts())))) {
+        for (RoundPolicy policy : List.of(POLICY, POLICY.withTimeouts(RuleSet.RELEASE_0_5.over(POLICY.timeouts())))) {
             assertThat(taken(ONE_LIAR, policy, false)).isEmpty();
             assertThat(taken(ONE_LIAR, policy, false, true)).isEmpty();
             assertThat(taken(ONE_LIAR, policy, false, true, true)).contains(true);

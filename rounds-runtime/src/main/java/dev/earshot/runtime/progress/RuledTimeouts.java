@@ -5,10 +5,10 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 
 /**
- * Timeouts under the rules of release 0.5.0, which stored studies keep. The choice travels with the timeouts because
+ * Timeouts with other rules than the default ones. The choice travels with the timeouts because
  * {@link dev.earshot.runtime.policy.RoundPolicy} is a released record.
  */
-public record LegacyRuleTimeouts(TimeoutPolicy timeouts) implements TimeoutPolicy {
+public record RuledTimeouts(TimeoutPolicy timeouts, RuleSet rules) implements TimeoutPolicy {
     @Override
     public Timeouts forProcess(int n, int roundsPerPhase) {
         return timeouts.forProcess(n, roundsPerPhase);

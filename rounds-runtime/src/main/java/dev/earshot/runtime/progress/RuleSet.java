@@ -1,0 +1,118 @@
+package dev.earshot.runtime.progress;
+
+import static dev.earshot.runtime.progress.RuntimeRule.EARLY_TELLING;
+import static dev.earshot.runtime.progress.RuntimeRule.FALLBACK;
+import static dev.earshot.runtime.progress.RuntimeRule.LIAR_QUORUMS;
+import static dev.earshot.runtime.progress.RuntimeRule.QUIET;
+import static dev.earshot.runtime.progress.RuntimeRule.RETENTION;
+import static dev.earshot.runtime.progress.RuntimeRule.SYNCHRONOUS_ROUNDS;
+import static dev.earshot.runtime.progress.RuntimeRule.TELLING;
+import static dev.earshot.runtime.progress.RuntimeRule.UNLEARNED_WAITS;
+
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.SynchronisedTimeouts;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rules that are switched on: a row of {@link #TABLE}, and the rules that were added to it or taken from it. Stored
+ * studies name their row, so a row that has been released never changes.
+ *
+ * @param row the name of the row
+ * @param switches a bit for each rule that is on, at its ordinal
+ */
+public record RuleSet(String row, int switches) {
+    /** The rules of release 0.5.0. */
+    public static final RuleSet RELEASE_0_5 = new RuleSet("0.5", 0).with(TELLING, QUIET);
+
+    /** The rules of release 0.6.0. */
+    public static final RuleSet RELEASE_0_6 = RELEASE_0_5
+            .named("0.6")
+            .with(FALLBACK, EARLY_TELLING, SYNCHRONOUS_ROUNDS, LIAR_QUORUMS, RETENTION, UNLEARNED_WAITS);
+
+    /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
+    public static final RuleSet PLAIN = RELEASE_0_6.named("plain").without(FALLBACK, TELLING, EARLY_TELLING, QUIET);
+
+    /** All rows. */
+    public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, PLAIN);
+
+    /** The rules of a policy that names none. */
+    public static final RuleSet DEFAULT = RELEASE_0_6;
+
+    /** A sign and the word after it. The hyphen within a word is no sign. */
+    private static final Pattern CHANGE = Pattern.compile("\\G\\s*([+-])\\s*([a-z]+(?:-[a-z]+)*)");
+
+    /** The rules under which the policy runs. */
+    public static RuleSet of(RoundPolicy policy) {
+        TimeoutPolicy timeouts =
+                policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
+        return timeouts instanceof RuledTimeouts ruled ? ruled.rules() : DEFAULT;
+    }
+
+    /**
+     * Reads the name of a row, and changes to it, as in {@code 0.6 - fallback - quiet} or {@code 0.5 + fallback}.
+     *
+     * @throws IllegalArgumentException if there is no such row or rule
+     */
+    public static RuleSet parse(String text) {
+        String name = text.split("[\\s+-]", 2)[0];
+        RuleSet rules = TABLE.stream()
+                .filter(it -> it.row.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no such value"));
+        String changes = text.substring(name.length()).stripTrailing();
+        int end = 0;
+        for (Matcher change = CHANGE.matcher(changes); change.find(); end = change.end()) {
+            RuntimeRule rule = rule(change.group(2));
+            rules = change.group(1).equals("+") ? rules.with(rule) : rules.without(rule);
+        }
+        if (end < changes.length()) {
+            throw new IllegalArgumentException("'" + changes.substring(end).strip() + "' is not + or - and a rule");
+        }
+        return rules;
+    }
+
+    private static RuntimeRule rule(String word) {
+        return Stream.of(RuntimeRule.values())
+                .filter(it -> it.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no rule '" + word + "' among "
+                        + Stream.of(RuntimeRule.values()).map(RuntimeRule::word).collect(Collectors.joining(", "))));
+    }
+
+    private static int bits(RuntimeRule... rules) {
+        int bits = 0;
+        for (RuntimeRule rule : rules) {
+            bits |= 1 << rule.ordinal();
+        }
+        return bits;
+    }
+
+    private RuleSet named(String name) {
+        return new RuleSet(name, switches);
+    }
+
+    /** Whether the rule is on. */
+    public boolean has(RuntimeRule rule) {
+        return (switches & 1 << rule.ordinal()) != 0;
+    }
+
+    /** These rules, with some more switched on. */
+    public RuleSet with(RuntimeRule... rules) {
+        return new RuleSet(row, switches | bits(rules));
+    }
+
+    /** These rules, with some switched off. */
+    public RuleSet without(RuntimeRule... rules) {
+        return new RuleSet(row, switches & ~bits(rules));
+    }
+
+    /** The timeouts, which make a policy run under these rules. */
+    public TimeoutPolicy over(TimeoutPolicy timeouts) {
+        return equals(DEFAULT) ? timeouts : new RuledTimeouts(timeouts, this);
+    }
+}

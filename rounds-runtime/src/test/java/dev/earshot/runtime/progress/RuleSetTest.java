@@ -1,0 +1,62 @@
+package dev.earshot.runtime.progress;
+
+import static dev.earshot.runtime.progress.RuntimeRule.EARLY_TELLING;
+import static dev.earshot.runtime.progress.RuntimeRule.FALLBACK;
+import static dev.earshot.runtime.progress.RuntimeRule.QUIET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.Synchroniser;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RuleSetTest {
+    private static String words(String text) {
+        return Stream.of(RuntimeRule.values())
+                .filter(RuleSet.parse(text)::has)
+                .map(RuntimeRule::word)
+                .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void the_rows_that_stored_studies_name_never_change() {
+        assertThat(words("0.5")).isEqualTo("telling quiet");
+        assertThat(words("0.6"))
+                .isEqualTo(
+                        "telling quiet fallback early-telling synchronous-rounds liar-quorums retention unlearned-waits");
+        assertThat(words("plain")).isEqualTo("synchronous-rounds liar-quorums retention unlearned-waits");
+    }
+
+    @Test
+    void single_rules_are_switched_from_left_to_right() {
+        assertThat(RuleSet.parse("0.6 - early-telling -quiet"))
+                .isEqualTo(RuleSet.RELEASE_0_6.without(EARLY_TELLING, QUIET));
+        assertThat(RuleSet.parse("0.5+fallback - quiet + quiet")).isEqualTo(RuleSet.RELEASE_0_5.with(FALLBACK));
+    }
+
+    @Test
+    void a_wrong_text_is_refused_with_the_part_that_is_wrong() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RuleSet.parse("0.4"))
+                .withMessage("there is no such value");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RuleSet.parse("0.6 quiet"))
+                .withMessage("'quiet' is not + or - and a rule");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RuleSet.parse("0.6 - fall"))
+                .withMessageStartingWith("there is no rule 'fall' among telling, quiet, fallback, ");
+    }
+
+    @Test
+    void the_rules_travel_with_the_timeouts_also_under_a_synchroniser() {
+        RoundPolicy plain = RoundPolicy.of(RuleSet.PLAIN.over(TimeoutPolicy.never()));
+
+        assertThat(RuleSet.of(plain)).isEqualTo(RuleSet.PLAIN);
+        assertThat(RuleSet.of(plain.withSynchroniser(process -> Synchroniser.broadcast())))
+                .isEqualTo(RuleSet.PLAIN);
+        assertThat(RuleSet.of(RoundPolicy.of(TimeoutPolicy.never()))).isEqualTo(RuleSet.DEFAULT);
+    }
+}
