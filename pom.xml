@@ -149,7 +149,7 @@
                   <excludes>
                     <exclude>org.lmdbjava:*</exclude>
                     <exclude>org.lz4:*</exclude>
-                    <!-- 2.8.5 is the newest Akka whose licence has become Apache-2.0: see NOTICE -->
+                    <!-- 2.8.5 is the newest Akka on Maven Central whose licence has become Apache-2.0: see NOTICE -->
                     <exclude>com.typesafe.akka:*:[2.8.6,)</exclude>
                     <exclude>com.typesafe.akka:akka-cluster-metrics_*</exclude>
                     <exclude>*:*_2.12</exclude>
