@@ -61,7 +61,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      * @param instance from 1, and roughly in order
      * @param replyTo gets the result once that is in the journal. The errors are {@link RejectedExecutionException}
      *     under overload, {@link IllegalArgumentException} for a bad number or input, {@link NoResultException},
-     *     {@link ProcessFailure}, and {@link CancellationException} if the actor stops or restarts.
+     *     {@link ProcessFailure}, and {@link CancellationException} if the actor stops, restarts or cannot start.
      */
     public record Propose<I, O>(long instance, I input, ActorRef<StatusReply<Decision<O>>> replyTo)
             implements Command<I, O> {
@@ -165,7 +165,13 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         MemberSetup<P> setup =
                 new MemberSetup<>(group, n, process, protocol, values, policy, joining, sharesProposals, disk, probe);
         setup.checkTypes(disk != null);
-        return Behaviors.setup(context -> new RunningMember<>(context, setup).behavior());
+        return Behaviors.setup(context -> {
+            try {
+                return new RunningMember<>(context, setup).behavior();
+            } catch (RuntimeException e) {
+                return new FailedStart<>(context, setup.name(), e).behavior();
+            }
+        });
     }
 
     /** Selects {@code earshot.rounds-dispatcher}, and a bounded mailbox that answers what it has no room for. */

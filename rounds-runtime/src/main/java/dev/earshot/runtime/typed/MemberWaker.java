@@ -10,11 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a member for a turn. The message carries nothing, so one that outlives a restart is harmless. One that a bounded
- * mailbox drops is made up for within a second.
+ * Asks one start of a member for a turn. A message that a bounded mailbox drops is made up for within a second.
  */
 final class MemberWaker<I, O> {
-    record Wake<I, O>() implements Command<I, O>, DeadLetterSuppression {}
+    record Wake<I, O>(MemberWaker<I, O> sender) implements Command<I, O>, DeadLetterSuppression {}
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -35,22 +34,27 @@ final class MemberWaker<I, O> {
 
     private void retry() {
         if (sent.get()) {
-            member.tell(new Wake<>());
+            member.tell(new Wake<>(this));
         }
     }
 
     /** Asks for a turn after the commands that wait now. Any thread may call this. */
     void wake() {
         if (!sent.getAndSet(true)) {
-            member.tell(new Wake<>());
+            member.tell(new Wake<>(this));
         }
     }
 
     /** Asks for a turn after what else waits for the dispatcher, so that the turn takes a burst of proposals whole. */
     void wakeAfterOthers() {
         if (!sent.getAndSet(true)) {
-            context.getExecutionContext().execute(() -> member.tell(new Wake<>()));
+            context.getExecutionContext().execute(() -> member.tell(new Wake<>(this)));
         }
+    }
+
+    /** Whether this waker has sent the command. One of an earlier start may come from the supervisor's stash. */
+    boolean isOwn(Command<I, O> command) {
+        return command instanceof Wake<I, O> wake && wake.sender().equals(this);
     }
 
     void woken() {

@@ -156,11 +156,14 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     private Behavior<Command<I, O>> receive(Command<I, O> command) {
         if (stopping) {
             MemberMailbox.fail(command, cancelled());
-            return Behaviors.stopped();
+            return waker.isOwn(command) ? Behaviors.stopped() : Behaviors.same();
         }
         try {
             if (command instanceof MemberWaker.Wake) {
-                onWake();
+                // a turn may throw, which amid the supervisor's stash would drop the rest of it
+                if (waker.isOwn(command)) {
+                    onWake();
+                }
             } else if (command instanceof GetStatus<I, O> question && started) {
                 answer(question);
             } else {

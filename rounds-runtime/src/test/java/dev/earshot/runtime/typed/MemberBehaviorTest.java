@@ -36,6 +36,7 @@ import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -248,6 +249,53 @@ class MemberBehaviorTest {
 
         kit.createTestProbe().expectTerminated(member);
         fails(MemberBehavior.decisions(member).run(kit.system()), akka.stream.WatchedActorTerminatedException.class);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_start_that_fails_answers_the_proposals_of_the_supervisors_stash() {
+        AtomicBoolean mounted = new AtomicBoolean(true);
+        var builder = voting().disk(() -> {
+            if (!mounted.get()) {
+                throw new IllegalStateException("not mounted");
+            }
+            return disk;
+        });
+        var backoff = SupervisorStrategy.restartWithBackoff(Duration.ofMillis(300), Duration.ofMillis(300), 0);
+        var member =
+                kit.spawn(Behaviors.supervise(builder.create("votes", 1, 0)).onFailure(backoff));
+        var stream = MemberBehavior.decisionsFrom(member, 2).runWith(Sink.head(), kit.system());
+        propose(kit, member, 1, "a").join();
+        mounted.set(false);
+        disk.failsNext.set(true);
+        fails(propose(kit, member, 2, "lost"), CancellationException.class);
+
+        var stashed = IntStream.range(3, 20)
+                .mapToObj(i -> propose(kit, member, i, "lost"))
+                .toList();
+
+        assertThat(stashed)
+                .allSatisfy(it -> assertThatThrownBy(it::join)
+                        .hasCauseInstanceOf(CancellationException.class)
+                        .hasStackTraceContaining("p0 of the group 'votes' cannot start, because of"
+                                + " java.lang.IllegalStateException: not mounted"));
+        mounted.set(true);
+        await(
+                kit,
+                () -> propose(kit, member, 2, "b")
+                        .exceptionally(any -> "")
+                        .join()
+                        .equals("b"));
+        assertThat(stream.toCompletableFuture().join()).isEqualTo(new Decision<>(0, 2, "b"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_member_that_cannot_start_stops_even_if_its_supervisor_resumes() {
+        var member = kit.spawn(Behaviors.supervise(voting().disk(() -> null).create("votes", 1, 0))
+                .onFailure(SupervisorStrategy.resume()));
+
+        kit.createTestProbe().expectTerminated(member);
     }
 
     @Test
