@@ -20,7 +20,8 @@ import java.util.Set;
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.runtime", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    private static final String SHELL = "Member|MemberBuilder|MemberThread|Node|Requests|Subscribers|Telemetry";
+    private static final String SHELL =
+            "Member|MemberBuilder|MemberThread|Node|Requests|StatusRequests|Subscribers|Telemetry";
     private static final String SOCKETS = "ClientPort|Connection|Daemons|Endpoint";
 
     @ArchTest

@@ -72,7 +72,7 @@ public final class StatusCommand extends Question {
         for (int p = 0; p < contacts.size(); p++) {
             Contact contact = contacts.get(p);
             String state = contact.status()
-                    .map(it -> it.admitted() ? "up" : "waiting")
+                    .map(it -> it.isDiskHung() ? "hung" : it.admitted() ? "up" : "waiting")
                     .orElse(contact.misfit() ? "refused" : "down");
             up += state.equals("up") ? 1 : 0;
             List<String> row = new ArrayList<>(List.of("p" + p, state));
@@ -91,6 +91,9 @@ public final class StatusCommand extends Question {
                 unheard += silent.size();
                 if (!silent.isEmpty()) {
                     remarks.append("p" + p + " does not hear " + String.join(", ", silent) + "\n");
+                }
+                if (contact.status().get().isDiskHung()) {
+                    remarks.append("p" + p + " waits for its disk, and sends nothing until that answers\n");
                 }
                 long floor = contact.status().get().floor();
                 if (floor > Wire.LAST_INSTANCE - InstanceSet.ROOM) {

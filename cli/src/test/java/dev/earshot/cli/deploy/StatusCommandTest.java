@@ -8,6 +8,7 @@ import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.wire.Greeting;
+import dev.earshot.runtime.wire.MemberCondition;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Collections;
@@ -95,6 +96,21 @@ class StatusCommandTest {
         assertThat(answer.summary()).hasToString("{members=3, up=3, unheard=1}");
         assertThat(answer.text()).endsWith("(up)\np0 does not hear p2\n");
         assertThat(answer.data().toString()).contains("unheard=[p2]");
+    }
+
+    private static Contact p1With(MemberCondition condition) {
+        return new Contact(Optional.of(condition.shownIn(up(10, 0).status().orElseThrow(), 1)), "", false);
+    }
+
+    @Test
+    void a_member_whose_disk_hangs_is_not_up() {
+        Answer answer = status(up(0, 10), p1With(MemberCondition.DISK_HUNG));
+
+        assertThat(answer.exit()).isEqualTo(Exit.UNDECIDED);
+        assertThat(answer.summary()).hasToString("{members=2, up=1, unheard=0}");
+        assertThat(answer.text())
+                .containsPattern("p1 +hung")
+                .endsWith("\np1 waits for its disk, and sends nothing until that answers\n");
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class Member<I, O> implements AutoCloseable {
         return subscriber -> node.subscribe((Flow.Subscriber<Object>) subscriber);
     }
 
-    /** Asks for its status. */
+    /** Asks for its status. If its disk {@linkplain MemberStatus#isDiskHung hangs}, another thread answers. */
     public CompletionStage<MemberStatus> status() {
         return node.status();
     }

@@ -6,9 +6,9 @@ import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
-import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
+import dev.earshot.runtime.journal.WatchedDisk;
 import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.tls.Tls;
@@ -47,6 +47,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
     private final MemberThread thread;
     private final Carrier carrier;
     private final Requests requests;
+    private final StatusRequests statuses;
     private final Telemetry telemetry;
     private final ClientPort clients;
     private final Subscribers subscribers = new Subscribers();
@@ -84,8 +85,9 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         GroupDefinition<P> blueprint = new GroupDefinition<>(
                 config.name(), n, config.groups(), settings.protocol, settings.values, settings.probe != null);
         this.tls = config.tls(name, settings.insecure, notices::complain);
-        Optional<Disk> disk = Optional.ofNullable(settings.disk)
-                .or(() -> config.journal().map(folder -> new FileDisk(folder.resolve(name))));
+        Optional<WatchedDisk> disk = Optional.ofNullable(settings.disk)
+                .or(() -> config.journal().map(folder -> new FileDisk(folder.resolve(name))))
+                .map(WatchedDisk::new);
         disk.ifPresent(it -> held.push(it::close));
         this.machine = new NodeMachine<>(
                 blueprint,
@@ -109,8 +111,14 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
                 machine,
                 carrier,
                 () -> notices.refused() + tls.map(Tls::refused).orElse(0L));
-        this.requests = new Requests(
-                self, config.mostInstances(), blueprint.wire(), machine, thread, notices, telemetry::status);
+        this.statuses = new StatusRequests(
+                self,
+                machine,
+                thread,
+                telemetry::status,
+                () -> disk.filter(WatchedDisk::isHung).isPresent());
+        this.requests =
+                new Requests(self, config.mostInstances(), blueprint.wire(), machine, thread, notices, statuses::ask);
         this.clients = new ClientPort(
                 config.members().get(self),
                 tls,
@@ -201,7 +209,9 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
 
     @Override
     public long finish() {
-        long next = now() - pausedUntil < 0 ? pausedUntil : machine.finish();
+        long now = now();
+        statuses.sample(now);
+        long next = now - pausedUntil < 0 ? pausedUntil : machine.finish();
         clients.flush();
         return next;
     }
@@ -245,7 +255,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
     }
 
     CompletableFuture<MemberStatus> status() {
-        return thread.ask(telemetry::status);
+        return statuses.ask();
     }
 
     void subscribe(Flow.Subscriber<Object> subscriber) {

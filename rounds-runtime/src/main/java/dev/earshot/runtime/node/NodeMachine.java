@@ -301,8 +301,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         ports.outcome(reply, nanos);
     }
 
-    /** Its status, without what only the carrier knows. */
+    /** Its status, without what only the carrier knows. Silences last until now, also if no turn has begun for long. */
     public MemberStatus status() {
+        long time = ports.now();
         return new MemberStatus(
                 links.isAdmitted(),
                 links.floor(),
@@ -314,7 +315,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 refused(),
                 dropped(),
                 IntStream.range(0, context.n())
-                        .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, now), "-"))
+                        .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, time), "-"))
                         .toList());
     }
 

@@ -26,7 +26,7 @@ final class Requests {
     private final NodeMachine<?> machine;
     private final MemberThread thread;
     private final Notices notices;
-    private final Supplier<MemberStatus> status;
+    private final Supplier<CompletableFuture<MemberStatus>> status;
     /** Bounds the open proposals. It is wider than the bound on instances, which only the member's thread can check. */
     private final Semaphore proposals;
 
@@ -37,7 +37,7 @@ final class Requests {
             NodeMachine<?> machine,
             MemberThread thread,
             Notices notices,
-            Supplier<MemberStatus> status) {
+            Supplier<CompletableFuture<MemberStatus>> status) {
         this.self = self;
         this.mostInstances = mostInstances;
         this.wire = wire;
@@ -56,20 +56,31 @@ final class Requests {
                 List<Frame.Input> inputs = new ArrayList<>();
                 AtomicBoolean asked = new AtomicBoolean();
                 wire.readRequests(client.read(), inputs::add, () -> asked.set(true));
-                thread.ask(() -> {
-                            if (asked.get()) {
-                                client.send(out -> Wire.write(status.get(), out));
-                            }
+                CompletableFuture<MemberStatus> answer = asked.get() ? status.get() : null;
+                CompletableFuture<?> taken = inputs.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : thread.ask(() -> {
                             inputs.forEach(input -> machine.request(input, asker));
                             return null;
-                        })
-                        .join();
+                        });
+                if (answer != null && tell(client, answer.join()).isDiskHung()) {
+                    // once it has read that, the client is to turn to other members
+                    client.read();
+                    return;
+                }
+                taken.join();
             }
         } catch (MalformedException e) {
             notices.refuse("a client: " + e.getMessage());
         } finally {
             thread.execute(() -> machine.forget(asker));
         }
+    }
+
+    private static MemberStatus tell(Connection client, MemberStatus now) {
+        client.send(out -> Wire.write(now, out));
+        client.flush();
+        return now;
     }
 
     CompletableFuture<Object> propose(int group, long instance, Object value) {

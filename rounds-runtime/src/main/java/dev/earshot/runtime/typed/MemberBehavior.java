@@ -71,7 +71,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Asks for the member's status. Once the journal is open, the answer does not wait for the disk. */
+    /** Asks for the member's status. The answer waits only until the journal is open, or the disk is seen to hang. */
     public record GetStatus<I, O>(ActorRef<StatusReply<MemberStatus>> replyTo) implements Command<I, O> {
         /** Rejects a missing {@code replyTo}. */
         public GetStatus {

@@ -16,6 +16,7 @@ import com.typesafe.config.Config;
 import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.journal.WatchedDisk;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
@@ -25,11 +26,14 @@ import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.MemberCondition;
+import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.RoundProcess;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +63,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     private final MemberSetup<P> setup;
     private final int mostOpen;
     private final Executor blocking;
+    private final @Nullable WatchedDisk watched;
     private final @Nullable WriteBehindDisk disk;
+    private final CompletableFuture<?> predecessor;
     private final DecisionStreams<O> streams;
     private final MemberActorRegistry processes;
     private final MemberWaker<I, O> waker;
@@ -79,6 +85,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     /** The latest work on the disk. The actor leaves the disk alone until that is done. */
     private CompletableFuture<?> io;
 
+    private long ioSince;
     private @Nullable Throwable cause;
     private boolean started;
     private boolean hasRun;
@@ -97,11 +104,12 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         this.blocking =
                 system.dispatchers().lookup(DispatcherSelector.fromConfig(config.getString("journal-dispatcher")));
         this.processes = system.registerExtension(MemberActorRegistry.ID);
-        CompletableFuture<?> predecessor = processes.claim(setup, context.getSelf());
+        this.predecessor = processes.claim(setup, context.getSelf());
         this.waker = new MemberWaker<>(context);
         try {
             Disk given = setup.newDisk(config);
-            this.disk = given == null ? null : new WriteBehindDisk(given);
+            this.watched = given == null ? null : new WatchedDisk(given);
+            this.disk = watched == null ? null : new WriteBehindDisk(watched);
             this.shutdownTask = CoordinatedShutdown.get(system)
                     .addCancellableTask(
                             system.settings().config().getString("earshot.shutdown-phase"),
@@ -132,6 +140,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     }
 
     private CompletableFuture<?> wakeAfter(CompletableFuture<?> work) {
+        ioSince = now();
         var unused = work.whenComplete((done, failure) -> waker.wake());
         return work;
     }
@@ -186,7 +195,35 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     }
 
     private void answer(GetStatus<I, O> question) {
-        question.replyTo().tell(StatusReply.success(opened.join().machine().status()));
+        MemberStatus status = started ? opened.join().machine().status() : statusBeforeStart();
+        if (isDiskHung()) {
+            status = MemberCondition.DISK_HUNG.shownIn(status, setup.self());
+        }
+        question.replyTo().tell(StatusReply.success(status));
+    }
+
+    private MemberStatus statusBeforeStart() {
+        var unmet = Collections.nCopies(setup.n(), new MemberStatus.Peer(-1, "-"));
+        return new MemberStatus(false, 0, 0, 0, 0, -1, 0, 0, 0, unmet);
+    }
+
+    /** A start also executes the algorithm for its identity, and that time does not count. */
+    private boolean isDiskHung() {
+        CompletableFuture<?> awaited = started ? io : predecessor;
+        return (!awaited.isDone() && now() - ioSince >= WatchedDisk.HUNG_NANOS)
+                || (watched != null && watched.isHung());
+    }
+
+    /** Questions for the status wait until the journal is open, unless the disk hangs. */
+    private void watchOpening() {
+        List<Request> questions =
+                waiting.stream().filter(it -> it.command instanceof GetStatus).toList();
+        if (isDiskHung()) {
+            questions.forEach(Request::begin);
+            waiting.removeIf(it -> it.command instanceof GetStatus);
+        } else if (!questions.isEmpty()) {
+            waker.wakeAt(now() + WatchedDisk.HUNG_NANOS / 10);
+        }
     }
 
     private void accept(Command<I, O> command) {
@@ -227,6 +264,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     private void onWake() {
         waker.woken();
         if (!io.isDone()) {
+            if (!started) {
+                watchOpening();
+            }
             return;
         }
         io.join();

@@ -30,13 +30,23 @@ public record MemberStatus(
     /**
      * What a member knows of a peer.
      *
-     * @param silentMillis since it last heard from it; -1 if the two have not accepted each other
+     * @param silentMillis since it last heard from it; -1 if the two have not accepted each other. For the member
+     *     itself it is 0, or negative while it {@linkplain MemberStatus#isDiskHung waits for its disk}.
      * @param hint what the cluster believes of it
      */
     public record Peer(long silentMillis, String hint) {}
 
-    /** Whether it takes part, and has met all others. */
+    /** Whether it takes part, has met all others, and its disk answers. */
     public boolean isReady() {
         return admitted && peers.stream().allMatch(peer -> peer.silentMillis() >= 0);
+    }
+
+    /**
+     * Whether it has waited for its disk for three seconds or more. It sends and decides nothing meanwhile.
+     *
+     * @since 0.7.0
+     */
+    public boolean isDiskHung() {
+        return MemberCondition.DISK_HUNG.isShownIn(this);
     }
 }

@@ -13,6 +13,7 @@ import dev.earshot.runtime.client.Client;
 import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.HangingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.wire.Carrier;
@@ -292,6 +293,27 @@ class MemberTest {
 
         told.forEach((number, value) ->
                 assertThat(get(members.get(0).propose(number, "third"))).isEqualTo(value));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_disk_that_hangs_shows_in_the_status_also_to_a_client() throws Exception {
+        file(1, "");
+        HangingDisk disk = new HangingDisk();
+        start(0, builder(0).disk(disk));
+        decide(1, "a");
+        disk.hang();
+        var open = members.get(0).propose(2, "b");
+
+        try {
+            assertThat(until(0, MemberStatus::isDiskHung).isReady()).isFalse();
+            assertThat(Contact.all(group, false).get(0).status()).get().matches(MemberStatus::isDiskHung);
+        } finally {
+            disk.resume();
+        }
+
+        assertThat(get(open)).isEqualTo("b");
+        until(0, MemberStatus::isReady);
     }
 
     @Test

@@ -27,6 +27,7 @@ import dev.earshot.runtime.akka.GroupBuilder;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.HangingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NoResultException;
@@ -204,6 +205,31 @@ class MemberBehaviorTest {
         disk.stall.complete(null);
         assertThat(open).allMatch(it -> it.join().equals("b"));
         assertThat(disk.threads).isNotEmpty().allMatch(name -> name.contains("blocking-io"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_disk_that_hangs_in_a_sync_or_at_the_start_shows_in_the_status() {
+        HangingDisk syncing = new HangingDisk();
+        HangingDisk opening = new HangingDisk();
+        var member = three(voting().disk(() -> syncing)).get(0);
+        syncing.hang();
+        opening.hang();
+        var starting = kit.spawn(voting().disk(() -> opening).create("other", 1, 0));
+        var open = propose(kit, member, 1, "a");
+
+        try {
+            assertThat(status(kit, starting).isDiskHung()).isTrue();
+            await(kit, () -> status(kit, member).isDiskHung());
+            assertThat(status(kit, member).isReady()).isFalse();
+            assertThat(status(kit, member).peers().get(1).silentMillis()).isGreaterThanOrEqualTo(3000);
+        } finally {
+            syncing.resume();
+            opening.resume();
+        }
+
+        assertThat(open.join()).isIn("a", "joined");
+        await(kit, () -> status(kit, member).isReady() && status(kit, starting).isReady());
     }
 
     @Tag("medium")

@@ -1,0 +1,77 @@
+package dev.earshot.runtime.journal;
+
+import dev.earshot.specs.api.Internal;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A disk of which other threads can ask whether it hangs.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class WatchedDisk implements Disk {
+    /** A disk hangs if one operation takes so many nanoseconds. A client waits longer than that for a status. */
+    public static final long HUNG_NANOS = 3_000_000_000L;
+
+    private final Disk disk;
+    private volatile long since;
+    private volatile boolean busy;
+
+    public WatchedDisk(Disk disk) {
+        this.disk = disk;
+    }
+
+    /** Whether an operation has been under way for {@link #HUNG_NANOS}. Any thread may call this. */
+    public boolean isHung() {
+        long now = System.nanoTime();
+        return busy && now - since >= HUNG_NANOS;
+    }
+
+    private void begin() {
+        since = System.nanoTime();
+        busy = true;
+    }
+
+    @Override
+    public Optional<byte[]> read() throws IOException {
+        begin();
+        try {
+            return disk.read();
+        } finally {
+            busy = false;
+        }
+    }
+
+    @Override
+    public void write(int offset, byte[] sectors) throws IOException {
+        begin();
+        try {
+            disk.write(offset, sectors);
+        } finally {
+            busy = false;
+        }
+    }
+
+    @Override
+    public void replace(byte[] sectors, int size) throws IOException {
+        begin();
+        try {
+            disk.replace(sectors, size);
+        } finally {
+            busy = false;
+        }
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+    }
+
+    @Override
+    public String toString() {
+        return disk.toString();
+    }
+}
