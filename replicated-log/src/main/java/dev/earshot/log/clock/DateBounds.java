@@ -12,16 +12,25 @@ import java.util.Set;
  * <p>Any majority then holds a right clock. So in a round of {@link MemberClocks}, the date is at least what a majority
  * has reached, and at most what a majority has not passed. With 12:00, 12:00 and 15:00 both are 12:00; if one of the
  * first two is not heard, they are 12:00 and 15:00. Only these conclusions outlast their round, and never a reading.
- * The host's own clock carries them on, and a later round narrows them, or corrects them if it contradicts them.
+ * The host's own clock carries them on, and they widen by what it may drift. A later round narrows them, or corrects
+ * them if it contradicts them.
  */
 final class DateBounds {
+    /** A monotonic clock gains or loses at most one part in so many. */
+    static final long DRIFT = 1000;
+
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
     final Set<String> voters;
 
     private final MemberClocks clocks;
-    private long low = Long.MIN_VALUE;
+    private long low = Long.MIN_VALUE / 2;
     private long high = UNBOUNDED;
+
+    /** The highs of the majority that last gave the bounds, in ascending order. One of these clocks was right. */
+    private long[] witnesses = {};
+
+    private long widenedAt;
     private long firstRound;
     private long version = -1;
 
@@ -43,11 +52,24 @@ final class DateBounds {
         return clocks.own.most() + high;
     }
 
-    /** Takes in what the present round has shown so far. */
+    /** The latest date, if the clocks beyond the limit are taken to be wrong. */
+    long latestUpTo(long limit) {
+        long latest = latest();
+        for (int i = witnesses.length - 1; latest > limit; i--) {
+            latest = i < 0 ? Math.min(limit, earliest()) : clocks.own.most() + witnesses[i];
+        }
+        return latest;
+    }
+
+    /** Takes in the time that has passed, and what the present round has shown so far. */
     void update() {
-        if (version == clocks.version()) {
+        long drift = (clocks.own.least() - widenedAt) / DRIFT;
+        if (drift == 0 && version == clocks.version()) {
             return;
         }
+        widenedAt += drift * DRIFT;
+        low -= drift;
+        high += exist() ? drift : 0;
         version = clocks.version();
         if (firstRound != clocks.firstRound()) {
             firstRound = clocks.firstRound();
@@ -68,6 +90,7 @@ final class DateBounds {
             Arrays.sort(lows, 0, count);
             Arrays.sort(highs, 0, count);
             confineTo(lows[count - majority], highs[majority - 1]);
+            witnesses = Arrays.copyOf(highs, majority);
         }
     }
 

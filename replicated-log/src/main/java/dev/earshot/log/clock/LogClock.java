@@ -21,10 +21,10 @@ public final class LogClock {
     /** This member's own clock stands for a date that is so close, which keeps the delay of frames out of the time. */
     private static final long TOLERANCE = 250;
 
-    /** Carried time loses one part in so many. */
-    private static final long SLEW = 1000;
+    /** Carried time loses one part in so many, so that a monotonic clock that is fast does not make it gain. */
+    private static final long SLEW = DateBounds.DRIFT;
 
-    /** Keys are not prolonged by more than a day for a clock that is further from the log's time than the other. */
+    /** A clock that is further beyond the log's time prolongs no key, unless the earliest date is still further behind. */
     private static final long MOST_DOUBT = 86_400_000;
 
     private final MemberClocks clocks;
@@ -65,7 +65,7 @@ public final class LogClock {
     /** Reads the clocks, and says whether a batch can get a time. If they differ, more get a moment to be heard. */
     public boolean isKnown() {
         read();
-        return date.exist() && !(clocks.isSettling() && doubt(time()) > TOLERANCE);
+        return date.exist() && !(clocks.isSettling() && doubt(time(), date.latest()) > TOLERANCE);
     }
 
     private void read() {
@@ -81,8 +81,8 @@ public final class LogClock {
             anchoredAt = own.least();
         }
         hasProposed = true;
-        long behind = doubt(time);
-        doubt = behind > Math.max(MOST_DOUBT, time - date.earliest()) ? 0 : behind;
+        long limit = Math.max(time, applied) + Math.max(MOST_DOUBT, time - date.earliest());
+        doubt = doubt(time, date.latestUpTo(limit));
         return time;
     }
 
@@ -91,8 +91,8 @@ public final class LogClock {
         return doubt;
     }
 
-    private long doubt(long time) {
-        long behind = date.latest() - Math.max(time, applied);
+    private long doubt(long time, long latest) {
+        long behind = latest - Math.max(time, applied);
         boolean isOwn = time == own.wall() && behind <= TOLERANCE;
         return isOwn || behind < 0 ? 0 : behind;
     }

@@ -26,6 +26,7 @@ public final class HistorySearch {
     private static final long RETURNS = 3000;
 
     private final TimeRule.Release release;
+    private final long[] errors;
     private final List<Situation> starts = new ArrayList<>();
 
     /** The first breach in each history that has one, shortest histories first. */
@@ -34,9 +35,15 @@ public final class HistorySearch {
     long histories;
 
     HistorySearch(TimeRule.Release release, int voters) {
+        this(release, voters, ERRORS, LEADS);
+    }
+
+    /** A clock can have any of these errors, and the log's time starts ahead by any of these leads. */
+    HistorySearch(TimeRule.Release release, int voters, long[] errors, long[] leads) {
         this.release = release;
-        for (long lead : LEADS) {
-            starts.addAll(Situation.starts(voters, lead, ERRORS));
+        this.errors = errors.clone();
+        for (long lead : leads) {
+            starts.addAll(Situation.starts(voters, lead, errors));
         }
     }
 
@@ -80,7 +87,7 @@ public final class HistorySearch {
             check(situation, now);
             return;
         }
-        for (Situation next : situation.next(now, ERRORS)) {
+        for (Situation next : situation.next(now, errors)) {
             for (long gap : GAPS) {
                 if (!untilBreach || breaches.isEmpty()) {
                     extend(next, now + gap, events - 1, untilBreach);
@@ -97,7 +104,7 @@ public final class HistorySearch {
             long now = 0;
             for (int event = 0; event <= events; event++) {
                 now += HistoryRun.TICK * random.nextInt(1, random.nextBoolean() ? 4 : 20);
-                List<Situation> next = event < events ? situation.next(now, ERRORS) : List.of(situation);
+                List<Situation> next = event < events ? situation.next(now, errors) : List.of(situation);
                 situation = next.get(random.nextInt(next.size()));
             }
             check(situation, now);

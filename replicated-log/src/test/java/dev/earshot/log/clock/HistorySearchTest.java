@@ -17,6 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HistorySearchTest {
+    private static final long YEAR = 365 * 86_400_000L;
+
+    /** The first two are beyond the longest doubt. */
+    private static final long[] FAR_ERRORS = {YEAR, -YEAR, -4000};
+
+    /** These are close to the tolerance, to twice that, and to a pause. */
+    private static final long[] NEAR_ERRORS = {240, -600, 1100};
+
     @Test
     void the_promises_hold_in_all_histories_of_three_voters_with_one_event() {
         passes(new HistorySearch(Release.PRESENT, 3).all(1), 1000);
@@ -47,6 +55,26 @@ class HistorySearchTest {
     @ValueSource(ints = {3, 4, 5})
     void they_hold_in_long_random_histories(int voters) {
         passes(new HistorySearch(Release.PRESENT, voters).random(12, 30_000, voters), 25_000);
+    }
+
+    @Test
+    void a_clock_that_is_a_year_ahead_does_not_hide_the_doubt_about_the_others() {
+        passes(
+                new HistorySearch(Release.PRESENT, 5, FAR_ERRORS, new long[] {0})
+                        .from("5 voters start, p0 is off by " + YEAR + ", p1 is off by -4000")
+                        .all(1),
+                50);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void they_hold_for_errors_of_a_year_and_of_about_a_second(int voters) {
+        for (long[] errors : List.of(FAR_ERRORS, NEAR_ERRORS)) {
+            HistorySearch search = new HistorySearch(Release.PRESENT, voters, errors, new long[] {0, 2 * errors[0]});
+
+            passes(search.all(voters == 3 ? 2 : 1).random(8, 20_000, voters), 25_000);
+        }
     }
 
     @Test

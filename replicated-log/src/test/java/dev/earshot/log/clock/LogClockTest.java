@@ -116,6 +116,39 @@ class LogClockTest {
     }
 
     @Test
+    void a_machine_that_runs_slow_or_fast_while_a_member_is_down_ends_no_key_early() {
+        for (long gain : new long[] {-1, 1}) {
+            errors.putAll(Map.of("p0", 0L, "p2", 0L));
+            start(date);
+            pass(5000);
+            errors.remove("p2");
+
+            for (long passed = 0; passed < HOUR / 4; passed += 1000) {
+                pass(1000);
+                date -= gain;
+                errors.merge("p0", gain, Long::sum);
+            }
+
+            long error = errorAfter(0);
+            assertThat(error).isLessThanOrEqualTo(250);
+            assertThat(error + clock.doubt()).isGreaterThanOrEqualTo(-250);
+        }
+    }
+
+    @Test
+    void with_a_member_down_a_wrong_clock_widens_the_doubt_by_a_thousandth_of_the_time() {
+        for (long error : new long[] {HOUR, -HOUR}) {
+            errors.putAll(Map.of("p1", error, "p2", 0L));
+            start(date);
+            pass(5000);
+            errors.remove("p2");
+
+            assertThat(errorAfter(1_000_000)).isBetween(-1000L, 0L);
+            assertThat(clock.doubt()).isCloseTo(1000, within(5L));
+        }
+    }
+
+    @Test
     void a_leader_whose_clock_keeps_jumping_goes_on_with_a_member_down() {
         errors.remove("p2");
         start(date);
