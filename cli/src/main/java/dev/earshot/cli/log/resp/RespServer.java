@@ -101,8 +101,12 @@ public final class RespServer implements AutoCloseable {
                 access.address().getAddress(),
                 ((InetSocketAddress) bound.channel().localAddress()).getPort());
         thread.scheduleWithFixedDelay(this::reclaim, 1, 1, TimeUnit.SECONDS);
-        thread.scheduleWithFixedDelay(
-                () -> List.copyOf(connections).forEach(RespConnectionHandler::tick), 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(this::passSecond, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void passSecond() {
+        List.copyOf(connections).forEach(RespConnectionHandler::tick);
+        turns.tick();
     }
 
     /** Where it listens, as {@code host:port}. */
@@ -156,12 +160,12 @@ public final class RespServer implements AutoCloseable {
         }
     }
 
-    /** The stalled connections if they hold more than the quarter of the budget that turns leave; otherwise all. */
+    /** The stalled connections if they hold more than the part of the budget that turns leave; otherwise all. */
     private Collection<RespConnectionHandler> culprits() {
         List<RespConnectionHandler> stalled =
                 connections.stream().filter(RespConnectionHandler::isStalled).toList();
         long theirs = stalled.stream().mapToLong(RespConnectionHandler::held).sum();
-        return theirs > budget.bytes() / 4 ? stalled : connections;
+        return theirs > turns.spare() ? stalled : connections;
     }
 
     /** The time of an idle log stands still, so the leader moves it when a key is due. It also records the skew. */

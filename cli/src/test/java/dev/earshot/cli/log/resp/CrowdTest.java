@@ -3,6 +3,7 @@ package dev.earshot.cli.log.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -74,6 +75,31 @@ class CrowdTest {
         assertThat(served.connect(server).ask("SET page " + "x".repeat(1_000_000)))
                 .containsExactly("+OK");
         assertThat(stalled.stream().filter(CrowdTest::isClosed).count()).isBetween(7L, 16L);
+    }
+
+    /** In order, it would be answered only after the server had read, noticed and closed most of them. */
+    @Test
+    @Tag("heavy")
+    void a_large_request_overtakes_frozen_clients_that_exceed_the_budget_many_times() throws IOException {
+        RespServer small = served.own(
+                new RespServer(served.service(1), RespTestCluster.OPEN, new RespServer.Budget(256, 2 << 20)));
+        String request = RawRespClient.request(List.of("SET", "page", "x".repeat(60_000)));
+        List<RawRespClient> frozen = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            frozen.add(served.connect(small).send(request.substring(0, 59_000)));
+        }
+
+        assertThat(served.connect(small).send(request).reply()).isEqualTo("+OK");
+        assertThat(frozen.stream().filter(CrowdTest::hasEnded).count()).isLessThan(100);
+    }
+
+    private static boolean hasEnded(RawRespClient wire) {
+        try {
+            wire.socket.setSoTimeout(1);
+            return wire.socket.getInputStream().read() < 0;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
     }
 
     private static boolean isClosed(RawRespClient wire) {

@@ -183,6 +183,59 @@ class LargeTransferLimiterTest {
         assertThat(granted).containsExactly(2, 3);
     }
 
+    /** Frozen clients that take all turns, and 100 that wait. Those that get a turn later are added to the list. */
+    private void jam(List<LargeTransferLimiter.Turn> holders) {
+        for (int i = 0; i < 109; i++) {
+            LargeTransferLimiter.Turn[] turn = new LargeTransferLimiter.Turn[1];
+            turn[0] = turns.new Turn(() -> holders.add(turn[0]));
+            if (turn[0].take(BUDGET / 16)) {
+                turn[0].uses(BUDGET / 16);
+                holders.add(turn[0]);
+            }
+        }
+    }
+
+    /** Two seconds pass, after which the holders are known to have stalled. */
+    private void notice(List<LargeTransferLimiter.Turn> holders) {
+        List<LargeTransferLimiter.Turn> stalled = List.copyOf(holders);
+        holders.clear();
+        turns.tick();
+        for (LargeTransferLimiter.Turn turn : stalled) {
+            turn.release();
+            turn.uses(0);
+        }
+        turns.tick();
+    }
+
+    @Test
+    void the_newest_transfer_overtakes_a_queue_of_frozen_clients_in_the_next_second() {
+        jam(new ArrayList<>());
+        LargeTransferLimiter.Turn live = turns.new Turn(() -> {});
+        assertThat(live.take(BUDGET / 16)).isFalse();
+
+        turns.tick();
+
+        assertThat(live.isHeld()).isTrue();
+    }
+
+    @Test
+    void after_a_few_seconds_that_queue_delays_nobody_and_still_moves() {
+        List<LargeTransferLimiter.Turn> holders = new ArrayList<>();
+        jam(holders);
+        for (int i = 0; i < 3; i++) {
+            notice(holders);
+        }
+
+        for (int i = 0; i < 5; i++) {
+            LargeTransferLimiter.Turn live = turns.new Turn(() -> {});
+            assertThat(live.take(BUDGET / 8)).isTrue();
+            assertThat(turns.new Turn(() -> {}).take(BUDGET)).isFalse();
+            notice(holders);
+            assertThat(holders).hasSize(9);
+            live.release();
+        }
+    }
+
     @Test
     void a_long_pipeline_of_large_replies_does_not_keep_its_turn() throws Exception {
         String key = "k".repeat(1000);
