@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A computer with its clocks and its disk, on which a {@link Member} runs from time to time. */
 final class Machine {
     private static final long SEGMENT_BYTES = 16 << 10;
-    private static final Identity IDENTITY =
+    static final Identity IDENTITY =
             Identity.of("log", 3, 1, Algorithm.SLOT_PAXOS.protocol().protocol(), String.class);
 
     final int number;
@@ -218,6 +218,11 @@ final class Machine {
 
     SimulatedVolume volume() {
         return volume;
+    }
+
+    /** Gives a machine that has not run yet this disk. */
+    void insertDisk(SimulatedVolume filled) {
+        volume = filled;
     }
 
     /** Puts an older copy in the place of its disk. */

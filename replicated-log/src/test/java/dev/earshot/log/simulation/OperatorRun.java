@@ -8,6 +8,7 @@ import dev.earshot.log.ports.HostSettings;
 import dev.earshot.log.session.RequestFailure;
 import dev.earshot.log.session.SessionRequest;
 import dev.earshot.log.store.LogStore;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operator gives any commands at any moments, while one follower is far behind on a slow link and another may be down.
- * The commands, and the requests at the other members, have to end within the manual's bound.
+ * The commands, and the requests at the other members, have to end within the manual's bound. The same holds in a
+ * new group after a {@link Disaster}, while its members join.
  */
 final class OperatorRun {
     private static final long TIMEOUT = Scenario.TIMEOUT;
@@ -40,7 +42,11 @@ final class OperatorRun {
     private int unanswered;
 
     OperatorRun(long seed, @Nullable Consumer<String> trace) {
-        world = new World(seed, OperatorRun::scenario, null, trace);
+        this(new World(seed, OperatorRun::scenario, null, trace));
+    }
+
+    private OperatorRun(World world) {
+        this.world = world;
         operator = world.operators.get(0);
         load = new SteadyLoad(world, sound, story);
         bound = SteadyLoad.recovering(3 * world.scenario.latency() + 3 * world.scenario.syncTime() / 2);
@@ -70,18 +76,88 @@ final class OperatorRun {
         start();
         Machine laggard = leaveBehind();
         load.begin();
+        scheduleCommands(laggard);
+        finish(laggard);
+    }
+
+    /**
+     * Ends the group in the middle of such a run, and goes on with one that is restored or recovered from it.
+     *
+     * @throws Violation if a check fails
+     */
+    void runWithDisaster() {
+        start();
+        Machine laggard = leaveBehind();
+        load.begin();
+        scheduleCommands(laggard);
+        world.run(world.between(TIMEOUT / 10, BACKLOG * TIMEOUT / 2));
+        boolean restores = world.oneIn(2);
+        Disaster disaster = new Disaster(world);
+        Disaster.Remains remains;
+        try {
+            remains = restores
+                    ? disaster.restore(world.anyOf(sound).member(), load.acknowledged, bound)
+                    : disaster.recover(world.oneIn(3) ? laggard : world.anyOf(sound));
+        } catch (IOException e) {
+            throw new Violation(world.seed, Check.NO_FAILURE, e + " in " + story, e);
+        }
+        String how = (restores ? "restored at " : "recovered from ") + remains.member();
+        world.trace("", () -> "the log is " + how);
+        OperatorRun next = new OperatorRun(world.successor(world.between(TIMEOUT, 100_000 * TIMEOUT)));
+        next.story.append(" a log that was ").append(how);
+        next.resume(remains);
+    }
+
+    /** The others start at any moment with empty folders, one of them on a slow link. */
+    private void resume(Disaster.Remains remains) {
+        List<Machine> founders = world.machines.subList(0, world.scenario.founders());
+        Machine first = world.machine(remains.member());
+        first.insertDisk(remains.folder());
+        for (Machine machine : world.machines) {
+            machine.group = founders.stream().map(it -> it.name).toList();
+            machine.inService = founders.contains(machine);
+            world.time.after(world.between(Scenario.MILLI, 2 * TIMEOUT), machine::start);
+        }
+        first.start();
+        sound.add(first);
+        Machine laggard = world.anotherThan(first);
+        slowDown(laggard);
+        long kept = first.member().replica(operator.ledger).applied();
+        world.check(
+                kept >= remains.index(),
+                Check.DURABILITY,
+                () -> "only " + kept + " of " + remains.index() + " commands are kept in " + story);
+        load.begin();
+        world.time.after(2 * TIMEOUT, this::startSpare);
+        scheduleCommands(laggard);
+        finish(laggard);
+        require(
+                world.runUntil(
+                        () -> operator.seats().stream().noneMatch(it -> it.role() == ConfiguredMember.Role.JOINING),
+                        4 * bound),
+                "a member gets no vote");
+    }
+
+    private void scheduleCommands(Machine laggard) {
         for (int left = world.random.nextInt(1, 6); left > 0; left--) {
             long moment = world.oneIn(3) ? TIMEOUT : world.between(TIMEOUT / 10, 2 * BACKLOG * TIMEOUT);
             Machine target = world.oneIn(2) ? laggard : world.anyOf(world.machines);
             unanswered++;
             world.time.after(moment, () -> command(world.oneIn(4) ? operator.leader() : target));
         }
+    }
+
+    private void finish(Machine laggard) {
         while (unanswered > 0) {
             load.serve(bound);
         }
         load.serve(bound);
         world.links.nanosPerByteTo[laggard.number] = 0;
         handOverOnceCurrent(laggard);
+        if (world.locks.early > 5) {
+            String what = "a lock ends " + world.locks.early + " ms early in " + story;
+            throw new Violation(world.seed, Check.EXPIRY, what, null);
+        }
     }
 
     private void start() {
@@ -93,11 +169,19 @@ final class OperatorRun {
         }
         write(world.machines.get(0));
         require(world.runUntil(operator.ledger::hasCommitted, bound), "the log is not founded");
+        startSpare();
+        world.run(TIMEOUT);
+        sound.addAll(world.machines.subList(0, world.scenario.founders()));
+    }
+
+    private void startSpare() {
         Machine spare = world.machines.get(world.scenario.founders());
         spare.inService = true;
         spare.start();
-        world.run(TIMEOUT);
-        sound.addAll(world.machines.subList(0, world.scenario.founders()));
+    }
+
+    private void slowDown(Machine laggard) {
+        world.links.nanosPerByteTo[laggard.number] = BACKLOG * TIMEOUT / (WRITES * WRITE_BYTES);
     }
 
     /** The follower has been down during the writes, or they are still on its link. */
@@ -119,7 +203,7 @@ final class OperatorRun {
         if (world.oneIn(2)) {
             laggard.crash();
         }
-        world.links.nanosPerByteTo[laggard.number] = BACKLOG * TIMEOUT / (WRITES * WRITE_BYTES);
+        slowDown(laggard);
         for (int i = 0; i < WRITES; i++) {
             write(leader);
             world.run(TIMEOUT / 25);

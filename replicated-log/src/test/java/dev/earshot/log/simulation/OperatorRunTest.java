@@ -28,4 +28,10 @@ class OperatorRunTest {
     void commands_at_any_moment_keep_the_bound_on_requests() {
         assertThat(LongStream.range(0, 200)).allSatisfy(seed -> new OperatorRun(seed, null).run());
     }
+
+    @Tag("heavy")
+    @Test
+    void a_restored_or_recovered_log_keeps_its_commands_and_that_bound() {
+        assertThat(LongStream.range(0, 150)).allSatisfy(seed -> new OperatorRun(seed, null).runWithDisaster());
+    }
 }

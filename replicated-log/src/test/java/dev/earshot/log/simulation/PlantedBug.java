@@ -34,6 +34,12 @@ enum PlantedBug {
     READ_CHASES_WRITES(Check.LATENCY, "replica/LinearizableReads", "reply.touched() < old.touched()", "true"),
     PHASE_LEFT_AT_A_FIXED_TIME(Check.LATENCY, "replica/SlotWindow", "&& waited > Math.max(", "|| waited > Math.max("),
     LAG_OF_VOTERS_IGNORED(Check.LATENCY, "replica/ChangeVetter", "peers.get(seat.name()).commit >= goal", "goal >= 0"),
+    OLD_SNAPSHOT_AS_BACKUP(Check.DURABILITY, "backup/BackupSender", "least = replica.position().slot();", "least = 0;"),
+    RECOVERY_WITHOUT_SLOTS(
+            Check.DURABILITY,
+            "backup/RestoreBootstrap",
+            "next != null; next = values.get(state.slot() + 1)",
+            "next != null; next = null"),
     EARLY_CHUNK_APPLIED(
             Check.SESSION_ORDER, "replica/ReplicatedState", "case EARLY -> null;", "case EARLY -> execute(chunk);"),
     ANSWER_BEFORE_DECIDED(

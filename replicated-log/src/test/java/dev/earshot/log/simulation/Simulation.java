@@ -97,7 +97,12 @@ public final class Simulation {
             new SlowRun(Schedule.of(world.seed), world.trace).run();
         }
         if (world.seed % SLOW == SLOW / 2 && world.observers == null) {
-            new OperatorRun(world.seed, world.trace).run();
+            OperatorRun run = new OperatorRun(world.seed, world.trace);
+            if (world.seed / SLOW % 2 == 0) {
+                run.run();
+            } else {
+                run.runWithDisaster();
+            }
         }
     }
 

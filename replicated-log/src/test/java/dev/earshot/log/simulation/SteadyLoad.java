@@ -16,6 +16,9 @@ final class SteadyLoad {
 
     boolean isIdle;
 
+    /** The highest index that a call has seen. No later call may see less. */
+    long acknowledged;
+
     /** The largest share of its bound that a call has taken. */
     double worst;
 
@@ -24,7 +27,6 @@ final class SteadyLoad {
     private final List<Machine> callers;
     private final Object plan;
     private final Set<Call> waiting = new LinkedHashSet<>();
-    private long acknowledged;
 
     /** @param plan describes the run in a violation */
     SteadyLoad(World world, List<Machine> callers, Object plan) {

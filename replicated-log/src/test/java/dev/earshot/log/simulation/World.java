@@ -38,10 +38,19 @@ final class World {
             Function<SplittableRandom, Scenario> scenarios,
             @Nullable Function<String, SlotObserver> observers,
             @Nullable Consumer<String> trace) {
+        this(seed, new SplittableRandom(seed), scenarios, observers, trace);
+    }
+
+    private World(
+            long seed,
+            SplittableRandom random,
+            Function<SplittableRandom, Scenario> scenarios,
+            @Nullable Function<String, SlotObserver> observers,
+            @Nullable Consumer<String> trace) {
         this.seed = seed;
         this.observers = observers;
         this.trace = trace;
-        random = new SplittableRandom(seed);
+        this.random = random;
         scenario = scenarios.apply(random);
         for (int i = 0; i < scenario.logs(); i++) {
             ledgers.add(new LogOracle(this, "log" + i));
@@ -51,6 +60,13 @@ final class World {
             machines.add(new Machine(this, i));
         }
         links = new Links(this);
+    }
+
+    /** New machines of the same scenario, whose clocks show a date so much later. Its own time begins at 0. */
+    World successor(long downtime) {
+        World next = new World(seed, random.split(), same -> scenario, observers, trace);
+        next.machines.forEach(it -> it.wallClock += (time.now() + downtime) / Scenario.MILLI);
+        return next;
     }
 
     Machine machine(String name) {
