@@ -41,8 +41,6 @@ final class ChangeVetter {
         /** The slot that a current member has applied. */
         long goal = NO_GOAL;
 
-        long until;
-
         Waiting(LogMessage.Submit submit) {
             this.submit = submit;
         }
@@ -60,6 +58,12 @@ final class ChangeVetter {
 
     /** That of the change which is released and not yet proposed. The next one waits, since it depends on it. */
     private long releasedGoal = NO_GOAL;
+
+    /**
+     * When all that wait stop waiting. A change with a later end could outlast a transfer of the leadership that stands
+     * before it, and be put off again by the next leader.
+     */
+    private long until;
 
     private long bytes;
 
@@ -105,7 +109,7 @@ final class ChangeVetter {
         while (!waiting.isEmpty()) {
             Waiting first = waiting.getFirst();
             if (first.submit.chunk().kind() == RequestChunk.Kind.CHANGE) {
-                if (releasedGoal != NO_GOAL || (host.now() - first.until < 0 && mayImprove(first))) {
+                if (releasedGoal != NO_GOAL || (host.now() - until < 0 && mayImprove(first))) {
                     return;
                 }
                 releasedGoal = first.goal;
@@ -115,11 +119,13 @@ final class ChangeVetter {
     }
 
     private void setGoals() {
+        if (waiting.getFirst().goal == NO_GOAL) {
+            until = host.now() + TIMEOUTS_TO_WAIT * host.settings.timeout();
+        }
         long goal = tail.slotBeforeLast(NEARLY);
         for (Waiting each : waiting) {
             if (each.goal == NO_GOAL) {
                 each.goal = goal;
-                each.until = host.now() + TIMEOUTS_TO_WAIT * host.settings.timeout();
             }
         }
         for (ReplicaPeer peer : peers.all()) {

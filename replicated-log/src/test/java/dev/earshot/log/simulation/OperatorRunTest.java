@@ -23,6 +23,16 @@ class OperatorRunTest {
                                         + " and the log would stand still until it has caught up; try again then, or choose another voter"));
     }
 
+    @Tag("medium")
+    @Test
+    void a_change_that_waits_behind_the_removal_of_the_leader_is_not_put_off_twice() {
+        List<String> trace = new ArrayList<>();
+
+        new OperatorRun(138_368, trace::add).run();
+
+        assertThat(trace).anyMatch(line -> line.contains("LEARNER p2 at p2 is answered: taking the vote of p2"));
+    }
+
     @Tag("heavy")
     @Test
     void commands_at_any_moment_keep_the_bound_on_requests() {
