@@ -210,4 +210,32 @@ class SchemesTest {
         assertThat(nearMisses)
                 .allMatch(it -> CommonMailboxes.of(sequent(it, goal)).sequent().equals(sequent(it, goal)));
     }
+
+    @Test
+    void messages_are_common_only_where_a_hypothesis_says_so_of_all() {
+        Function said = Function.of("said", List.of(Sort.PID, Sort.PID), Sort.INT, Role.ENVIRONMENT);
+        Term leader = apply(Function.of("leader", List.of(), Sort.PID, Role.ENVIRONMENT));
+        Term unaltered = eq(apply(said, P, Q), apply(Shadowed.TS, Q));
+        // the receiver of the goal is the sender of the hypothesis
+        Term goal = forAll(Q, lt(apply(said, Q, leader), apply(said, leader, Q)));
+        List<Term> nearMisses = List.of(
+                forAll(P, eq(apply(said, P, P), apply(Shadowed.TS, P))),
+                forAll(Q, eq(apply(said, leader, Q), apply(Shadowed.TS, Q))),
+                forAll(P, eq(apply(said, P, leader), apply(Shadowed.TS, leader))),
+                forAll(List.of(P, Q), eq(apply(said, P, Q), apply(Shadowed.TS, P))),
+                forAll(List.of(P, Q), eq(apply(said, P, Q), apply(said, Q, P))),
+                forAll(List.of(P, Q), or(not(heard(P, Q)), unaltered)),
+                forAll(List.of(P, Q), not(unaltered)),
+                forAll(P, exists(Q, unaltered)),
+                exists(List.of(P, Q), unaltered));
+
+        CommonMailboxes common = CommonMailboxes.of(sequent(forAll(List.of(P, Q), unaltered), goal));
+
+        assertThat(common.used()).containsExactly("given");
+        assertThat(common.sequent().goal().formula())
+                .hasToString(forAll(Q, lt(apply(Shadowed.TS, leader), apply(Shadowed.TS, Q)))
+                        .toString());
+        assertThat(nearMisses)
+                .allMatch(it -> CommonMailboxes.of(sequent(it, goal)).sequent().equals(sequent(it, goal)));
+    }
 }
