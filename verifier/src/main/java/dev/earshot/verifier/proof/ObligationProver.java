@@ -288,9 +288,13 @@ public final class ObligationProver {
                 : prove(obligation, patience, budget, start);
     }
 
-    /** Inference cuts a composed form that resists the short attempts, which costs less than the long ones. */
     private boolean grants(LongAttemptBudget budget, Form form) {
-        return budget.grants(form.asked()) && !(infers && form.composed().isPresent());
+        return budget.grants(form.asked()) && !isLeftToInference(form);
+    }
+
+    /** Inference cuts a composed form that resists the cheap attempts, which costs less than the others. */
+    private boolean isLeftToInference(Form form) {
+        return infers && form.composed().isPresent();
     }
 
     /** What is proved without a failing invariant depends on more than this obligation. */
@@ -455,10 +459,12 @@ public final class ObligationProver {
         for (Sequent sequent : asked.alternatives()) {
             if (small.isEmpty()) {
                 outcome = session.prove(sequent);
+            } else if (!isPure(form)) {
+                outcome = session.prove(small.get(), patience);
+            } else if (isLeftToInference(form)) {
+                outcome = boundedCheck.proveBeforeCutting(asked);
             } else {
-                outcome = isPure(form)
-                        ? boundedCheck.prove(asked, patience, () -> needsLong.getAsBoolean() && grants(budget, form))
-                        : session.prove(small.get(), patience);
+                outcome = boundedCheck.prove(asked, patience, () -> needsLong.getAsBoolean() && grants(budget, form));
             }
             effort += outcome.effort();
             if (outcome instanceof Outcome.Proved && isOfNoGroup(asked, sequent)) {

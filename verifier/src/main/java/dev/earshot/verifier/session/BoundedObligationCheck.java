@@ -11,6 +11,7 @@ import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -212,5 +213,12 @@ public final class BoundedObligationCheck {
         Glance glance = glances.get(obligation);
         ProofSearch.Goal goal = glance == null ? new ProofSearch.Goal(prover, small.sequent()) : glance.goal();
         return goal.prove(small, patience, mayGoOn);
+    }
+
+    /** The same for a composed obligation that inference can cut, with only the attempts that cost less than that. */
+    public Outcome proveBeforeCutting(ProofObligation composed) {
+        SmallGroups small = small(composed).orElseThrow();
+        return new ProofSearch.Goal(prover, small.sequent(), ProofStrategy.beforeCutting(small.sequent()))
+                .prove(small, Patience.LITTLE);
     }
 }

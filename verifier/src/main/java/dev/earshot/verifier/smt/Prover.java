@@ -220,7 +220,11 @@ public final class Prover {
                 return new Outcome.Proved(small.effort(), search.certificate());
             }
         }
-        if (patience.searchesFurther && isRefutedFurther(small, LOOK)) {
+        // a table without long strategies has not had the brief look that precedes those
+        boolean isRefuted = patience.searchesFurther
+                ? isRefutedFurther(small, LOOK)
+                : stage.isShort() && isRefutedFurther(small, BRIEF);
+        if (isRefuted) {
             return small.refuted().get();
         }
         String reason = cut.isEmpty() ? search.reason() : "it got only a short attempt, since " + cut;

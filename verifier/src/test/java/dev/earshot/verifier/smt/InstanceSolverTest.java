@@ -18,13 +18,14 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
+import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
+import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.reduction.instances.InstanceSearch;
 import dev.earshot.verifier.reduction.schemes.Scheme;
 import dev.earshot.verifier.smt.script.ClauseDerivation;
 import dev.earshot.verifier.smt.script.ClauseInstance;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.script.SmtLibWriter;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ class InstanceSolverTest {
     private Certificate certificate(Sequent sequent) {
         Certificate.Step step = new Certificate.Step(
                 new Leaf(List.of(), sequent),
-                new GuidedSolver.Guidance(ProofStrategy.TABLE.get(0).encoding(), 0, false),
+                new GuidedSolver.Guidance(ClauseEncoding.QUORUMS.with(EncodingFeature.BY_MODELS), 0, false),
                 UNITS,
                 Optional.of(refute(sequent, 0).refutation().orElseThrow()));
         return new Certificate(List.of(step));

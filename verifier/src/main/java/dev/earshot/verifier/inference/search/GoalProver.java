@@ -92,9 +92,8 @@ final class GoalProver {
     /** Instances by models prove most goals, and tell at no cost which lemmas they have used. */
     private static List<ProofStrategy> first(Sequent sequent) {
         return Stream.concat(
-                        byModels(sequent).limit(1),
+                        byModels(sequent).limit(1).filter(it -> it.stage() != ProofStrategy.Stage.FIRST),
                         ProofStrategy.TABLE.stream().filter(it -> it.stage() == ProofStrategy.Stage.FIRST))
-                .distinct()
                 .toList();
     }
 

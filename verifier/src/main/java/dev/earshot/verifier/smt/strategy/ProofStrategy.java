@@ -41,6 +41,8 @@ public record ProofStrategy(
         int tenths) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<ProofStrategy> TABLE = List.of(
+            new ProofStrategy(Stage.FIRST, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
+                    .onlyFor(StrategyApplicability.SEVERAL_ROUNDS_WITH_LIARS),
             byModels(Stage.FIRST, 6).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
             new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER)
                     .normalised()
@@ -100,6 +102,18 @@ public record ProofStrategy(
             new ProofStrategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
             new ProofStrategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
+
+    /**
+     * The short strategies that are worth trying on a composed obligation which inference can cut instead. The others seldom
+     * follow several rounds, and take long to fail.
+     */
+    public static List<ProofStrategy> beforeCutting(Sequent sequent) {
+        boolean isOfOneRound = !StrategyApplicability.SEVERAL_ROUNDS.includes(sequent);
+        return TABLE.stream()
+                .filter(it -> it.stage == Stage.FIRST
+                        || (it.stage == Stage.SHORT && (isOfOneRound || it.encoding.has(EncodingFeature.BY_MODELS))))
+                .toList();
+    }
 
     /** One with the tier's preset, for any sequent as it is. */
     public ProofStrategy(Stage stage, Tier tier, Premises premises, CaseSplitting cases) {

@@ -9,11 +9,13 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.lemmas.DoubleCountedRelation;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -24,6 +26,8 @@ public enum StrategyApplicability {
     ANY,
     /** Those with the heard-of sets of several rounds. */
     SEVERAL_ROUNDS,
+    /** Those of several rounds in which messages may be altered. */
+    SEVERAL_ROUNDS_WITH_LIARS,
     /** Those with a count. */
     COUNTS,
     /** Those with a count whose condition counts again, or orders by a rank. */
@@ -39,6 +43,7 @@ public enum StrategyApplicability {
         return switch (this) {
             case ANY -> true;
             case SEVERAL_ROUNDS -> rounds(sequent) > 1;
+            case SEVERAL_ROUNDS_WITH_LIARS -> rounds(sequent) > 1 && hasAlteredMessages(sequent);
             case COUNTS -> hasCount(sequent, any -> true);
             case NESTED_COUNTS -> hasCount(sequent, StrategyApplicability::isOfCountsOrRanks);
             case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
@@ -64,6 +69,12 @@ public enum StrategyApplicability {
             }
         }
         return heard.size();
+    }
+
+    /** Only then does the environment choose what a receiver gets from a sender. */
+    private static boolean hasAlteredMessages(Sequent sequent) {
+        return sequent.functions().stream()
+                .anyMatch(it -> it.role() == Role.ENVIRONMENT && it.parameters().equals(List.of(Sort.PID, Sort.PID)));
     }
 
     private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {

@@ -36,7 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
  * counterexamples and no cross-check stands behind them. {@code -Dseeds.first=500 -Dseeds.count=100} chooses other protocols.
  */
 class RandomPhasesTest {
-    private static final List<ProofStrategy> BY_MODELS = List.of(briefly(ProofStrategy.TABLE.get(0)));
+    private static final List<ProofStrategy> BY_MODELS = ProofStrategy.TABLE.stream()
+            .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS))
+            .limit(1)
+            .map(RandomPhasesTest::briefly)
+            .toList();
 
     /** The bounded check of a verification covers the groups up to this size. */
     private static final int SMALL = 4;
