@@ -108,7 +108,7 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
      */
     public static Optional<Phases> ofBallots(
             Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, Runnable checkpoint) {
-        Set<Function> growing = TranslationCache.of(protocol, checkpoint)
+        Set<Function> growing = TranslationCache.of(protocol, claims, checkpoint)
                 .system()
                 .map(read -> DeepStack.call(
                         () -> new PhaseLinearityAnalysis(read, n, protocol.parameters(), false).growing()))
@@ -166,7 +166,7 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
             // an altered phase number is not a clock value
             return blocked("the code reads the phase, and messages may be altered");
         }
-        TranslationCache.CachedTranslation read = TranslationCache.of(protocol, checkpoint);
+        TranslationCache.CachedTranslation read = TranslationCache.of(protocol, claims, checkpoint);
         if (read.system().isEmpty()) {
             return blocked("the use of phases is unknown in code that verify cannot read (" + read.refusal() + ")");
         }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.ProcessHost.Limits;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.BudgetedReader;
 import dev.earshot.verifier.bytecode.Reading;
@@ -27,14 +28,19 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class TranslationCache {
     /** By the identity of the protocol. */
-    private static final Map<Protocol<?>, SoftReference<CachedTranslation>> READ =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Protocol<?>, SoftReference<Entry>> READ = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /**
+     * @param unread the claims and terminations that were left out
+     * @param servesAll whether it also answers those who would leave out other claims
+     */
+    private record Entry(CachedTranslation read, Set<String> unread, boolean servesAll) {}
 
     private TranslationCache() {}
 
     /** Takes over the system that the caller has read of the protocol, with all its claims; empty if it was refused. */
     public static void offer(Protocol<?> protocol, Optional<RoundSystem> read) {
-        READ.put(protocol, new SoftReference<>(new CachedTranslation(read, "")));
+        READ.put(protocol, new SoftReference<>(new Entry(new CachedTranslation(read, ""), Set.of(), true)));
     }
 
     /** Ends an offer. It was read for a proof, and so trusts that code fails wherever it is read to. */
@@ -136,17 +142,43 @@ public final class TranslationCache {
         }
     }
 
+    /** The translation with all claims. */
     static CachedTranslation of(Protocol<?> protocol, Runnable checkpoint) {
-        return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {
-            Reading reading = BudgetedReader.of(protocol, checkpoint);
-            CachedTranslation read = new CachedTranslation(
-                    reading.read().map(TransitionSystem::model),
-                    reading.refusals().stream()
-                            .flatMap(each -> each.toString().lines())
-                            .findFirst()
-                            .orElse(""));
-            READ.put(protocol, new SoftReference<>(read));
-            return read;
-        });
+        return without(Set.of(), protocol, checkpoint);
+    }
+
+    /** A translation that has at least the claims and terminations with these names. */
+    static CachedTranslation of(Protocol<?> protocol, Set<String> claims, Runnable checkpoint) {
+        Set<String> unread = new HashSet<>();
+        protocol.spec().claims().forEach(claim -> unread.add(claim.name()));
+        protocol.spec().terminations().forEach(phases -> unread.add(phases.name()));
+        unread.removeAll(claims);
+        return without(unread, protocol, checkpoint);
+    }
+
+    private static <P extends RoundProcess<?, ?>> CachedTranslation without(
+            Set<String> unread, Protocol<P> protocol, Runnable checkpoint) {
+        SoftReference<Entry> reference = READ.get(protocol);
+        Entry known = reference == null ? null : reference.get();
+        if (known != null && (known.servesAll() || known.unread().equals(unread))) {
+            return known.read();
+        }
+
+        Reading reading = BudgetedReader.of(
+                unread.isEmpty()
+                        ? protocol
+                        : protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !unread.contains(name))),
+                checkpoint);
+        CachedTranslation read = new CachedTranslation(
+                reading.read().map(TransitionSystem::model),
+                reading.refusals().stream()
+                        .flatMap(each -> each.toString().lines())
+                        .findFirst()
+                        .orElse(""));
+        READ.put(
+                protocol,
+                new SoftReference<>(new Entry(
+                        read, unread, unread.isEmpty() && read.system().isPresent())));
+        return read;
     }
 }
