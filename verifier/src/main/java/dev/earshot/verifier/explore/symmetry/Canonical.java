@@ -23,6 +23,7 @@ public final class Canonical<P extends RoundProcess<?, ?>> {
     private final int[] permuted;
     private final int[] least;
     private final int[] otherNames;
+    private final VectorTable different;
 
     /** @param symmetry how processes are renamed, or null if they are not */
     public Canonical(SearchSpace<P> plan, Symmetry<P> symmetry) {
@@ -41,6 +42,7 @@ public final class Canonical<P extends RoundProcess<?, ?>> {
         this.permuted = new int[layout.width()];
         this.least = new int[layout.width()];
         this.otherNames = new int[n];
+        this.different = new VectorTable(layout.width());
     }
 
     /** The same for states without initial ones, whose clocks are normal already. */
@@ -114,7 +116,7 @@ public final class Canonical<P extends RoundProcess<?, ?>> {
             return renamings(state);
         }
         BigInteger size = BigInteger.ZERO;
-        VectorTable different = new VectorTable(least.length);
+        different.clear();
         for (int k = -1; k < values.size(); k++) {
             System.arraycopy(state, 0, permuted, 0, permuted.length);
             if (k >= 0) {

@@ -33,6 +33,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     private final int[] values;
     private final int[] key;
     private final MovedLocals moves;
+    private final MovedLocals disguises;
 
     /** Thrown where a field holds what cannot be the number of a phase. */
     public static final class NotAClock extends RuntimeException {
@@ -53,6 +54,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         this.values = new int[canonical - clocks.recent() - clocks.early()];
         this.key = new int[values.length + 1];
         this.moves = new MovedLocals(layout, key.length);
+        this.disguises = new MovedLocals(layout, 1);
     }
 
     /** Moves a state to its fixed phase. */
@@ -143,11 +145,11 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         int now = state[StateLayout.ROUND] / perPhase;
         int shift = (now + 3) * clocks.period();
         int[] disguised = state.clone();
-        for (int p = 0; p < n; p++) {
-            disguised[layout.locals() + p] = locals.id(changed(
-                    state[layout.locals() + p],
-                    value -> value > now - clocks.recent() ? value + shift : 2 * value + 1));
-        }
+        disguises.move(
+                disguised,
+                new int[] {now},
+                local -> locals.id(
+                        changed(local, value -> value > now - clocks.recent() ? value + shift : 2 * value + 1)));
         disguised[StateLayout.ROUND] += shift * perPhase;
         return disguised;
     }

@@ -23,6 +23,9 @@ import java.util.List;
  * @param <P> the process
  */
 public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.Check {
+    /** The factorial of this number is the last that fits into a long. */
+    private static final int LARGEST_FACTORIAL = 20;
+
     private final Setup<P> setup;
     private final boolean triesNames;
     private final boolean triesClaims;
@@ -125,7 +128,7 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
     }
 
     /** Renames the processes of the state so that all states that differ in names become one. Gives the new names. */
-    void canonical(int[] state, int[] names) {
+    public void canonical(int[] state, int[] names) {
         boolean sorted = true;
         for (int p = 0; p < n; p++) {
             keys[p] = key(state, p);
@@ -162,13 +165,20 @@ public final class Symmetry<P extends RoundProcess<?, ?>> implements LocalMoves.
 
     /** The number of states that differ from this canonical one in names at most. */
     BigInteger orbit(int[] state) {
-        BigInteger size = BigInteger.ONE;
+        BigInteger large = null;
+        long size = 1;
         int same = 0;
         for (int p = 0; p < n; p++) {
             same = p > 0 && key(state, p) == key(state, p - 1) ? same + 1 : 1;
-            size = size.multiply(BigInteger.valueOf(p + 1)).divide(BigInteger.valueOf(same));
+            if (p < LARGEST_FACTORIAL) {
+                size = size * (p + 1) / same;
+            } else {
+                large = (large == null ? BigInteger.valueOf(size) : large)
+                        .multiply(BigInteger.valueOf(p + 1))
+                        .divide(BigInteger.valueOf(same));
+            }
         }
-        return size;
+        return large == null ? BigInteger.valueOf(size) : large;
     }
 
     /**
