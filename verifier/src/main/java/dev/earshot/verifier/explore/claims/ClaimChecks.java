@@ -49,12 +49,16 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
 
     private final boolean repeats;
     private final Outputs<P> outputs;
+    private final SearchSpace<P> plan;
+    /** Null until a large search has given this a state. */
+    private CheckedProjections<P> projections;
 
     private final List<Integer> onStates = new ArrayList<>();
     private final List<Integer> onSteps = new ArrayList<>();
     private final List<StepPieces<P>> pieces = new ArrayList<>();
 
     public ClaimChecks(SearchSpace<P> plan, Findings findings) {
+        this.plan = plan;
         this.setup = plan.setup();
         this.layout = plan.layout();
         this.rounds = plan.rounds();
@@ -99,6 +103,7 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
     public long bytes() {
         return pool.bytes()
                 + outputs.bytes()
+                + (projections == null ? 0 : projections.bytes())
                 + pieces.stream().mapToLong(StepPieces::bytes).sum();
     }
 
@@ -117,11 +122,18 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
      * @param symmetry gives the names under which to run them too, or null
      */
     public void onState(int[] state, int depth, Symmetry<P> symmetry) {
-        if (!outputs.areDefined(state)) {
+        boolean isDefined = outputs.areDefined(state);
+        if (!isDefined) {
             findings.undefined(depth);
         }
+        // where an output throws, a claim that throws too is passed over, so it has not run
+        boolean projects = isDefined && plan.projectsClaims();
+        if (projects) {
+            projections = projections == null ? new CheckedProjections<>(plan, symmetry) : projections;
+            projections.meet(state);
+        }
         for (int i : onStates) {
-            if (symmetry == null && findings.depth(i) <= depth) {
+            if (symmetry == null && findings.depth(i) <= depth || projects && projections.isKnown(i)) {
                 continue;
             }
             boolean holds = holdsIfDefined(i, state);

@@ -118,7 +118,7 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
     /** The plan for the next search, from one on the real classes that keeps all fields. */
     SearchSpace<P> applied(SearchSpace<P> exact) {
         boolean shares = stage == Stage.LARGE && !exact.kept().why().containsKey(Refinement.What.DECISIONS);
-        SearchSpace<P> plan = exact.withDecision(shares ? decision : -1);
+        SearchSpace<P> plan = (stage == Stage.SMALL ? exact : exact.large()).withDecision(shares ? decision : -1);
         if (stage == Stage.LARGE && ranks != null && plan.clocks() != null) {
             plan = plan.withClocks(ranks);
         }

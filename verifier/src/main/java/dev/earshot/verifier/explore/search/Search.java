@@ -137,7 +137,8 @@ public final class Search<P extends RoundProcess<?, ?>> {
             if (isOutgrown != null && isOutgrown.test(this)) {
                 throw new Outgrown();
             }
-            samples = visited.size() > scale.sampled();
+            // a search that starts again has already stored as many states as make it large
+            samples = visited.size() + (plan.isLarge() ? scale.abstracted() : 0) > scale.sampled();
             options.progress().accept(new ExplorationOptions.Progress(depth - 1, visited.size(), frontier.size()));
             long states = visited.size();
             Optional<String> stopped;

@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param decision the index of the field of which only the decided value is kept, and not who has it; or -1
  * @param ballots the fields that hold ballots of which only the order is kept, or null
  * @param permutesNames whether states are merged that differ in the names of processes, also inside their fields
+ * @param isLarge whether an earlier search has grown so large that an analysis of each claim pays
  */
 @NullMarked
 public record Abstraction(
-        @Nullable FieldTrace trace, int decision, @Nullable TimestampAbstraction ballots, boolean permutesNames) {
-    static final Abstraction NONE = new Abstraction(null, -1, null, false);
+        @Nullable FieldTrace trace,
+        int decision,
+        @Nullable TimestampAbstraction ballots,
+        boolean permutesNames,
+        boolean isLarge) {
+    static final Abstraction NONE = new Abstraction(null, -1, null, false, false);
 }

@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.state;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -37,14 +38,18 @@ public final class DeadFields {
     public static <P extends RoundProcess<?, ?>> DeadFields none(Protocol<P> protocol) {
         long flags = 0;
         for (int f = 0; f < Math.min(Long.SIZE, protocol.fields().fields().size()); f++) {
-            Class<?> type = protocol.fields().fields().get(f).getType();
-            flags |= type == boolean.class || type.isEnum() ? 1L << f : 0;
+            flags |= isFlag(protocol.fields().fields().get(f)) ? 1L << f : 0;
         }
         return new DeadFields(
                 protocol.fields().values(protocol.make()),
                 flags,
                 new long[protocol.roundOrder().size()],
                 Map.of());
+    }
+
+    /** Whether the value of the field may be part of a situation. */
+    public static boolean isFlag(Field field) {
+        return field.getType() == boolean.class || field.getType().isEnum();
     }
 
     /** The situation of a process with these fields. */

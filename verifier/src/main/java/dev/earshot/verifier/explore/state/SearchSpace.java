@@ -222,23 +222,31 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
 
     /** The same with only the decided value of the field with this index; with all of it if that is -1. */
     public SearchSpace<P> withDecision(int field) {
-        return changed(setup, locals, conditions, new Abstraction(trace(), field, ballots(), permutesNames()));
+        return changed(
+                setup, locals, conditions, new Abstraction(trace(), field, ballots(), permutesNames(), isLarge()));
     }
 
     /** The same with only the order of the ballots in these fields; with their values if that is null. */
     public SearchSpace<P> withBallots(TimestampAbstraction fields) {
-        return changed(setup, locals, conditions, new Abstraction(trace(), decision(), fields, permutesNames()));
+        return changed(
+                setup, locals, conditions, new Abstraction(trace(), decision(), fields, permutesNames(), isLarge()));
     }
 
     /** The same up to the names of processes inside fields, and with values as they are. */
     public SearchSpace<P> withNamesPermuted() {
         return withValuesApart()
-                .changed(setup, locals, conditions, new Abstraction(trace(), decision(), ballots(), true));
+                .changed(setup, locals, conditions, new Abstraction(trace(), decision(), ballots(), true, isLarge()));
+    }
+
+    /** The same for a search that starts again because it has grown large. */
+    public SearchSpace<P> large() {
+        return changed(
+                setup, locals, conditions, new Abstraction(trace(), decision(), ballots(), permutesNames(), true));
     }
 
     /** The same for a copy of the algorithm that has probes, and so has local states of its own. */
     public SearchSpace<P> traced(Setup<P> copy, LocalStates ofCopy, ConditionFacts reads, FieldTrace fields) {
-        return changed(copy, ofCopy, reads, new Abstraction(fields, decision(), ballots(), permutesNames()));
+        return changed(copy, ofCopy, reads, new Abstraction(fields, decision(), ballots(), permutesNames(), isLarge()));
     }
 
     private SearchSpace<P> changed(
@@ -282,6 +290,15 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
 
     public boolean permutesNames() {
         return abstraction.permutesNames();
+    }
+
+    public boolean isLarge() {
+        return abstraction.isLarge();
+    }
+
+    /** Whether a claim runs only once on all states that agree in the fields which it reads. */
+    public boolean projectsClaims() {
+        return isLarge() && remembersClaims;
     }
 
     /** Whether there may be states that no run reaches, so that only what holds of all states carries over to runs. */
