@@ -62,6 +62,23 @@ class NamedStatesTest {
     }
 
     @Test
+    void a_name_is_noticed_in_a_state_that_the_trial_of_timestamps_has_met_first() throws Exception {
+        Protocol<?> protocol = Sketch.compiled(
+                        List.of(
+                                new Sketch(
+                                        "",
+                                        "Pid leader;",
+                                        "",
+                                        "out.broadcast(0);",
+                                        "if (phase() % 2 == 1 && in.isEmpty()) leader = id();",
+                                        "spec.property(\"one\", g -> g.forAll(p -> g.forAll(q -> p.leader == null || q.leader == null || p.leader.equals(q.leader))));")),
+                        folder)
+                .get("");
+
+        assertThat(Sketch.depths(Explorer.explore(protocol, Sketch.among(3)))).isEqualTo(Map.of("one", 2));
+    }
+
+    @Test
     void whatever_tells_names_apart_gives_the_verdicts_of_a_search_without_symmetry() throws Exception {
         for (Map.Entry<String, Protocol<?>> each : Sketch.compiled(
                         List.of(

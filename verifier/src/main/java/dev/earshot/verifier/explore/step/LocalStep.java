@@ -27,6 +27,7 @@ import dev.earshot.verifier.independence.SenderUse;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +98,8 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
 
     private final int[] sorted;
     private final UndeclaredMutableCheck uncopied;
+    /** The local states that this step has looked into. Trials and earlier searches number states without symmetry too. */
+    private final BitSet inspected = new BitSet();
     /** Of the process that was placed last; null if nothing is traced. */
     private FieldTrace.Watch watch;
 
@@ -209,24 +212,24 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     }
 
     private int local(P process) {
-        return local(protocol.fields().values(process), false);
+        return local(protocol.fields().values(process));
     }
 
     /** The number of a state that the code need not have made. */
     public int given(List<Object> values) {
-        return local(values.toArray(), true);
+        return local(values.toArray());
     }
 
-    private int local(Object[] values, boolean given) {
-        int before = locals.size();
+    private int local(Object[] values) {
         int id = locals.id(values);
-        if (id >= before) {
+        if (!inspected.get(id)) {
             uncopied.refuseInState(values);
-        }
-        if (symmetric && (given || id >= before)) {
-            for (Object value : values) {
-                Identities.refuse(value);
+            if (symmetric) {
+                for (Object value : values) {
+                    Identities.refuse(value);
+                }
             }
+            inspected.set(id);
         }
         return id;
     }
