@@ -110,6 +110,24 @@ class BallotRanksTest {
     }
 
     @Test
+    void a_forgotten_ballot_does_not_keep_two_others_apart() throws Exception {
+        // last is dead, and is 0 before init; a late joiner goes from -1 to the term 0 of an early one
+        Protocol<?> protocol = Sketch.compiled(
+                        List.of(
+                                new Sketch(
+                                        "",
+                                        "enum Age { A, B, C, D; Age next() { return this == A ? B : this == B ? C : D; } } Optional<Age> age = Optional.of(Age.A); int term; int last; boolean joins; boolean early;",
+                                        "term = -1; last = -1;",
+                                        "out.broadcast(term);",
+                                        "Age now = age.get(); last = term; joins = false; if (in.isEmpty()) { joins = term < 0 && now == Age.D; early |= now == Age.A; term++; } age = Optional.of(now.next());",
+                                        "spec.property(\"safe\", g -> g.forAll(p -> g.forAll(q -> !p.joins || !q.early || p.term != q.term)));")),
+                        folder)
+                .get("");
+
+        assertThat(Sketch.depths(Sketch.explored(protocol, Sketch.among(2)))).isEqualTo(Map.of("safe", 4));
+    }
+
+    @Test
     void a_violation_that_only_the_order_allows_is_not_reported_and_the_growing_field_is_named() throws Exception {
         // the gap between the two is always 1, which their order does not tell
         Protocol<?> protocol = Sketch.compiled(

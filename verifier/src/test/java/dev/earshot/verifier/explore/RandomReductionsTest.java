@@ -58,7 +58,7 @@ class RandomReductionsTest {
                 public class SELF extends CoordinatedProcess<Integer, Integer> {
                     record M(int x, int t) {}
                     int x; int y; int t = %s; int u = %s; boolean f;
-                    protected void init(Integer input) { x = input; }
+                    protected void init(Integer input) { x = input; %s }
                     protected List<Round<?>> rounds() { return List.of(new A(), new B()); }
                     class A extends Round<M> { %s }
                     class B extends Round<M> { %s }
@@ -66,7 +66,14 @@ class RandomReductionsTest {
                         public void specify(Spec<SELF> spec) { %s %s }
                     }
                 }
-                """.formatted(one("0", "-1"), one("0", "-1"), round(), round(), claim("first"), claim("second"));
+                """.formatted(
+                            one("0", "-1"),
+                            one("0", "-1"),
+                            one("", "t = -1; u = -1;"),
+                            round(),
+                            round(),
+                            claim("first"),
+                            claim("second"));
         }
 
         private String round() {
@@ -86,7 +93,9 @@ class RandomReductionsTest {
                     "in.size() == 1",
                     "id() == coord()",
                     "in.exists(m -> m.t() > t)",
-                    numbers == Numbers.TIMESTAMPS ? one("t == phase()", "t == phase() + 1", "t < 0") : "t == u");
+                    numbers == Numbers.TIMESTAMPS
+                            ? one("t == phase()", "t == phase() + 1", "t < 0")
+                            : one("t == u", "t < 0"));
         }
 
         private String number() {

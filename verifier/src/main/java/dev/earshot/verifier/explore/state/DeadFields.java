@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,11 @@ public final class DeadFields {
             reset[f] = blank[f];
         }
         return reset;
+    }
+
+    /** The same with other values in the place of what is forgotten. */
+    public DeadFields withBlank(UnaryOperator<@Nullable Object[]> change) {
+        return new DeadFields(change.apply(blank), flags, flagsByPlace, others);
     }
 
     /** As bits, the fields that are forgotten in some situation. */

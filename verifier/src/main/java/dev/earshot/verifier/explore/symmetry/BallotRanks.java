@@ -8,6 +8,7 @@ import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,6 +46,14 @@ public final class BallotRanks {
         this.ranked = new MovedLocals(layout, key.length);
         this.raised = new MovedLocals(layout, key.length);
         this.variant = new int[layout.width()];
+    }
+
+    /**
+     * These fields with small ballots only. A number that no process really holds must have no rank, or it would stand between
+     * two ballots of which the lower one may reach the higher.
+     */
+    static Object[] withoutRanks(TimestampAbstraction fields, Object[] values) {
+        return changed(fields, values, ballot -> Math.min(ballot, fields.early()));
     }
 
     /** Puts the ballots of a state at every second number, in their order. */
@@ -117,13 +126,17 @@ public final class BallotRanks {
     }
 
     private Object[] changed(int local, IntUnaryOperator height) {
+        return changed(fields, locals.values(local), ballot -> {
+            if (ballot - early > 2 * MOST_BALLOTS + 1) {
+                throw new IllegalArgumentException("no ballot is so far above the others");
+            }
+            return ballot <= early ? ballot : early + height.applyAsInt((int) (ballot - early));
+        });
+    }
+
+    private static Object[] changed(TimestampAbstraction fields, Object[] values, LongUnaryOperator change) {
         try {
-            return fields.moved(locals.values(local), ballot -> {
-                if (ballot - early > 2 * MOST_BALLOTS + 1) {
-                    throw new IllegalArgumentException("no ballot is so far above the others");
-                }
-                return ballot <= early ? ballot : early + height.applyAsInt((int) (ballot - early));
-            });
+            return fields.moved(values, change);
         } catch (IllegalArgumentException e) {
             throw new Refinement(Refinement.What.BALLOTS, "a state holds numbers that cannot be moved");
         }

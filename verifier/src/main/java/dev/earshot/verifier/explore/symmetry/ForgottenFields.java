@@ -5,6 +5,7 @@ import dev.earshot.verifier.explore.state.DeadFields;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +20,10 @@ final class ForgottenFields {
     private final int[][] reset;
 
     ForgottenFields(SearchSpace<?> plan) {
-        this.dead = plan.trace().dead();
+        DeadFields forgotten = plan.trace().dead();
+        TimestampAbstraction ballots = plan.ballots();
+        this.dead =
+                ballots == null ? forgotten : forgotten.withBlank(blank -> BallotRanks.withoutRanks(ballots, blank));
         this.locals = plan.locals();
         this.layout = plan.layout();
         this.order = plan.rounds().order();
