@@ -155,6 +155,26 @@ class BallotRanksTest {
     }
 
     @Test
+    void good_phases_start_within_the_bound_of_a_search_that_is_cut_in_the_middle_of_a_round() throws Exception {
+        Protocol<?> protocol = Sketch.compiled(
+                        List.of(counting(
+                                "",
+                                "if (in.isEmpty()) b += 2; else if (in.size() == 1) old += 3;",
+                                "spec.termination(\"ends\").then(\"small\", g -> g.forAll(p -> p.b < 12));")),
+                        folder)
+                .get("");
+
+        Exploration exploration =
+                Explorer.explore(protocol, Sketch.among(3), new SearchScale(0, 1_000, 10_000, 16_000));
+
+        Exploration bounded = Explorer.explore(protocol, Sketch.among(3).withRounds(4));
+        assertThat(exploration).isInstanceOf(Exploration.NotRefuted.class);
+        assertThat(exploration.strength()).isEqualTo(bounded.strength());
+        assertThat(exploration.summary().tally().states())
+                .isEqualTo(bounded.summary().tally().states());
+    }
+
+    @Test
     void the_trial_catches_an_analysis_that_overlooks_a_difference() throws Exception {
         Map<String, Protocol<?>> protocols =
                 Sketch.compiled(List.of(bad("order", "b < old"), bad("difference", "b - old == 1")), folder);

@@ -185,6 +185,11 @@ public final class Search<P extends RoundProcess<?, ?>> {
                 .map(fields -> "the values of " + fields + " keep growing, so the states may never end");
     }
 
+    /** The number of states that runs of at most so many rounds reach. */
+    private long storedWithin(int rounds) {
+        return byRound.stream().limit(rounds + 1).mapToLong(Long::longValue).sum();
+    }
+
     private Optional<String> cut(String why) {
         bound = rounds();
         whyCut = why;
@@ -385,18 +390,19 @@ public final class Search<P extends RoundProcess<?, ?>> {
     }
 
     public Counts tally() {
-        BigInteger states = BigInteger.valueOf(visited.size());
-        long orbits = visited.size();
+        long stored = whyCut == null ? visited.size() : storedWithin(bound);
+        BigInteger states = BigInteger.valueOf(stored);
+        long orbits = stored;
         if (met != null) {
             states = workers.stream().map(SearchContext::states).reduce(BigInteger.ZERO, BigInteger::add);
             orbits = workers.stream().mapToLong(SearchContext::orbits).sum();
         } else if (counted != null || plan.symmetric() || plan.permutesValues() || plan.permutesNames()) {
             Orbits<P> counting = new Orbits<>(plan);
-            visited.each(counting);
+            eachState(counting);
             orbits = counting.orbits();
             states = counting.states();
         }
-        return new Counts(states, orbits, transitions(), visited.size(), byRound, localStates());
+        return new Counts(states, orbits, transitions(), stored, byRound, localStates());
     }
 
     /** The distinct local states of what was visited. */
@@ -420,6 +426,11 @@ public final class Search<P extends RoundProcess<?, ?>> {
 
     /** Gives every state to the consumer, in an array that is reused; there are no fingerprints. */
     public void eachState(Consumer<int[]> consumer) {
-        visited.each(consumer);
+        if (whyCut == null) {
+            visited.each(consumer);
+        } else {
+            // the round after the bound may have been begun
+            visited.eachUpToFrontier(consumer);
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * The states met so far, safe for threads. Those added since the last {@link #advance} are the next frontier, to be
@@ -130,12 +131,21 @@ public final class Visited {
 
     /** Gives the consumer every state, where no fingerprints stand for them, in an array that is reused. */
     public void each(Consumer<int[]> consumer) {
+        each(shard -> shard.next.size(), consumer);
+    }
+
+    /** The same without the states that were added since the last {@link #advance}. */
+    public void eachUpToFrontier(Consumer<int[]> consumer) {
+        each(shard -> shard.from, consumer);
+    }
+
+    private void each(ToIntFunction<Shard> count, Consumer<int[]> consumer) {
         int[] state = new int[packing.width()];
         for (Shard shard : shards) {
             if (shard.fingerprints != null) {
                 throw new AssertionError("only fingerprints of the states are kept");
             }
-            for (int i = 0; i < shard.next.size(); i++) {
+            for (int i = 0, end = count.applyAsInt(shard); i < end; i++) {
                 packing.unpack(shard.next, i, state);
                 consumer.accept(state);
             }
