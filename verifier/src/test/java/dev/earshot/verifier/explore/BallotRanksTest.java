@@ -175,6 +175,41 @@ class BallotRanksTest {
     }
 
     @Test
+    void a_search_whose_states_still_double_is_bounded_and_names_its_timestamps_or_counters() throws Exception {
+        String source = """
+        import dev.earshot.specs.*;
+        import java.util.*;
+        public class SELF extends DecidingProcess<Integer, Integer> {
+            int b; int old;
+            protected void init(Integer input) {}
+            protected List<Round<?>> rounds() { return List.of(new Step(), new Step(), new Step(), new Step()); }
+            class Step extends Round<Integer> {
+                public void send(Outbox<Integer> out) { out.broadcast(0); }
+                public void update(Mailbox<Integer> in) { %s }
+            }
+            static final class Claims implements Specification<SELF> {
+                public void specify(Spec<SELF> spec) { spec.property("safe", g -> g.forAll(p -> p.old <= p.b)); }
+            }
+        }
+        """;
+        List<Protocol<?>> protocols = Sketch.compiledSources(
+                List.of(
+                        source.formatted("if (in.isEmpty()) b = phase() + 1; else if (in.size() == 1) old = b;"),
+                        source.formatted("b += in.size();")),
+                folder);
+        Protocol<?> stamping = protocols.get(0);
+        Protocol<?> counting = protocols.get(1);
+        SearchScale tiny = new SearchScale(0, 0, 100, 100);
+
+        assertThat(((Exploration.NotRefuted) Explorer.explore(stamping, Sketch.among(3), tiny)).limits())
+                .containsExactly(
+                        "only 6 rounds were checked, because the timestamps in [b, old] have too many orders; set the bound with --rounds");
+        assertThat(((Exploration.NotRefuted) Explorer.explore(counting, Sketch.among(2), tiny)).limits())
+                .containsExactly(
+                        "only 6 rounds were checked, because the values of [b] keep growing, so the states may never end; set the bound with --rounds");
+    }
+
+    @Test
     void the_trial_catches_an_analysis_that_overlooks_a_difference() throws Exception {
         Map<String, Protocol<?>> protocols =
                 Sketch.compiled(List.of(bad("order", "b < old"), bad("difference", "b - old == 1")), folder);

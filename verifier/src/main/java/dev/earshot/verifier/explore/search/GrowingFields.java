@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class GrowingFields {
-    /** A field grows if it has been larger than ever before in so many phases, and lately. */
-    private static final int PHASES = 3;
 
     private final SearchSpace<?> plan;
     private final long[] largest;
@@ -51,10 +49,10 @@ final class GrowingFields {
         return Math.max(0, rounds - 1) / plan.rounds().perPhase();
     }
 
-    /** The names of the fields that are still growing after so many rounds. */
-    List<String> after(int rounds) {
+    /** The names of the fields that have been larger than ever before in at least so many phases, and lately. */
+    List<String> after(int rounds, int leastPhases) {
         return IntStream.range(0, largest.length)
-                .filter(f -> phases[f] >= PHASES && phaseOf(rounds) - lastPhase[f] <= 2)
+                .filter(f -> phases[f] >= leastPhases && phaseOf(rounds) - lastPhase[f] <= 2)
                 .filter(f -> plan.clocks() == null || !plan.clocks().fields().containsKey(f))
                 .mapToObj(plan.setup().protocol().fields().names()::get)
                 .toList();

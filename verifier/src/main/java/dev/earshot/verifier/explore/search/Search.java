@@ -15,6 +15,7 @@ import dev.earshot.verifier.explore.state.Visited;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.Orbits;
 import dev.earshot.verifier.explore.symmetry.ValueSymmetry;
+import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +38,10 @@ public final class Search<P extends RoundProcess<?, ?>> {
     private static final int PIECE = 64;
     /** So many rounds are searched after all claims are decided, for code that throws and for the counts. */
     private static final int MORE_ROUNDS = 30;
+    /** A field that has grown in so many phases may grow for ever. One phase less will do while the states double. */
+    private static final int GROWING_PHASES = 3;
+    /** In so many rounds the states multiply also where they soon end. */
+    private static final int FIRST_ROUNDS = 6;
 
     private final SearchSpace<P> plan;
     private final Setup<P> setup;
@@ -172,17 +177,31 @@ public final class Search<P extends RoundProcess<?, ?>> {
             return Optional.of("later rounds have too many states, and "
                     + plan.kept().why().get(Refinement.What.ROUND_NUMBER));
         }
-        List<String> names = setup.protocol().fields().names();
         if (plan.ballots() != null) {
-            return Optional.of("the ballots in "
-                    + Arrays.stream(plan.ballots().indices())
-                            .mapToObj(names::get)
-                            .toList() + " have too many orders");
+            return Optional.of("the ballots in " + namesOf(plan.ballots()) + " have too many orders");
         }
         growth.look(rounds());
-        return Optional.of(growth.after(rounds()))
-                .filter(fields -> !fields.isEmpty())
-                .map(fields -> "the values of " + fields + " keep growing, so the states may never end");
+        boolean doubles = stillDoubles();
+        List<String> growing = growth.after(rounds(), doubles ? GROWING_PHASES - 1 : GROWING_PHASES);
+        if (!growing.isEmpty()) {
+            return Optional.of("the values of " + growing + " keep growing, so the states may never end");
+        }
+        return doubles && plan.clocks() != null && !plan.clocks().fields().isEmpty()
+                ? Optional.of("the timestamps in " + namesOf(plan.clocks()) + " have too many orders")
+                : Optional.empty();
+    }
+
+    /** Whether the last phase has found more states than all rounds before it. Then the end is far, if there is one. */
+    private boolean stillDoubles() {
+        int perPhase = plan.rounds().perPhase();
+        return rounds() >= Math.max(FIRST_ROUNDS, perPhase)
+                && storedWithin(rounds()) > 2 * storedWithin(rounds() - perPhase);
+    }
+
+    private List<String> namesOf(TimestampAbstraction fields) {
+        return Arrays.stream(fields.indices())
+                .mapToObj(setup.protocol().fields().names()::get)
+                .toList();
     }
 
     /** The number of states that runs of at most so many rounds reach. */

@@ -35,6 +35,8 @@ import java.util.List;
 final class SearchContext<P extends RoundProcess<?, ?>> {
     /** The number of successors between two checks for cancellation; a state may have millions. */
     private static final int STEPS_UNTIL_CHECKED = 1_000;
+    /** To store, check and later expand a new state takes about as long as so many successors. */
+    private static final int NEW_STATE = 2;
 
     private final Setup<P> setup;
     private final SearchSpace<P> plan;
@@ -75,6 +77,7 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     private long transitions;
     private int steps;
     private long successors;
+    private long stored;
     private volatile long effort;
 
     /**
@@ -189,6 +192,7 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     }
 
     private void check(int[] found, int depth) {
+        stored++;
         if (met != null && met.add(plain(found), 0)) {
             orbits++;
             states = states.add(plainRepresentative.orbit(plain));
@@ -261,7 +265,7 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     /** Counts what this thread remembers, for others to read. */
     void weigh() {
         // an update takes about as long as one successor for each value that its state holds
-        effort = successors + plan.locals().meanValues() * step.executions();
+        effort = successors + NEW_STATE * stored + plan.locals().meanValues() * step.executions();
         bytes = step.bytes()
                 + expander.bytes()
                 + checks.bytes()
@@ -270,7 +274,7 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
                 + (symmetry == null ? 0 : symmetry.bytes());
     }
 
-    /** The successors that this thread had listed when it was weighed last, and its updates at their price. */
+    /** The successors that this thread had listed when it was weighed last, and its new states and updates at their price. */
     long effort() {
         return effort;
     }

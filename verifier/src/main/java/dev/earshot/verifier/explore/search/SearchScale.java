@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record SearchScale(long abstracted, long sampled, long trialSuccessors, long successors) {
     /** What explorations use. */
-    public static final SearchScale USUAL = new SearchScale(2_000, 1_000, 10_000, 3_000_000);
+    public static final SearchScale USUAL = new SearchScale(2_000, 1_000, 10_000, 4_000_000);
 
     /** Every reduction from the first round on, and every cross-check on every state: what the tests run. */
     public static final SearchScale THOROUGH = new SearchScale(0, Long.MAX_VALUE, Long.MAX_VALUE, USUAL.successors);
