@@ -2,6 +2,7 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.IntTerm;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.PairClaim;
@@ -41,6 +42,7 @@ public final class ConditionFacts {
             PairClaim.class,
             LocalClaim.class,
             Specification.class,
+            GoodPhases.class,
             Pid.class,
             PidSet.class,
             PidMap.class);

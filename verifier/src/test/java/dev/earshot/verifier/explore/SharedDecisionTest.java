@@ -80,7 +80,7 @@ class SharedDecisionTest {
         String goal = ".when(PerRound.complete()).then(\"decided\", Consensus.allDecided());";
         Map<String, Protocol<?>> protocols = Sketch.compiled(
                 List.of(
-                        deciding("all decide", SMALLEST, SAFETY + late + goal),
+                        deciding("all decide", SMALLEST, SAFETY + late + ".then()" + goal),
                         // one process decides at once, and the other may have missed its only chance
                         deciding(
                                 "one is left out",
