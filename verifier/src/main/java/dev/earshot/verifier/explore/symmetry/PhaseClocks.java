@@ -81,25 +81,35 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     /** Sorts the distinct timestamps that are neither early nor recent into {@link #values}, and counts them. */
     private int sortOld(int[] state, int now) {
         int count = 0;
+        int distinct = 0;
         for (int p = 0; p < n; p++) {
             for (int value : timestamps(state[layout.locals() + p])) {
                 boolean isOld = value <= now - clocks.recent();
-                if (value > now + clocks.ahead() || (isOld && count == values.length)) {
+                if (value > now + clocks.ahead() || (isOld && count++ == values.length)) {
                     throw new NotAClock();
                 }
                 if (isOld) {
-                    values[count++] = value;
+                    distinct = insert(value, distinct);
                 }
             }
         }
-        Arrays.sort(values, 0, count);
-        int distinct = 0;
-        for (int i = 0; i < count; i++) {
-            if (i == 0 || values[i] != values[i - 1]) {
-                values[distinct++] = values[i];
-            }
-        }
         return distinct;
+    }
+
+    /** Adds a timestamp to the first so many {@link #values}, unless it is among them; gives their new number. */
+    private int insert(int value, int distinct) {
+        int at = distinct;
+        while (at > 0 && values[at - 1] > value) {
+            at--;
+        }
+        if (at > 0 && values[at - 1] == value) {
+            return distinct;
+        }
+        for (int i = distinct; i > at; i--) {
+            values[i] = values[i - 1];
+        }
+        values[at] = value;
+        return distinct + 1;
     }
 
     /** The phases in a local state that can move. */
