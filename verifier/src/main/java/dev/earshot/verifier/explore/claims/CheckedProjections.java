@@ -9,7 +9,6 @@ import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.state.VectorTable;
 import dev.earshot.verifier.explore.symmetry.Symmetry;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -135,11 +134,8 @@ final class CheckedProjections<P extends RoundProcess<?, ?>> {
         List<Field> fields = plan.setup().protocol().fields().fields();
         BitSet visible = new BitSet();
         for (int f = 0; f < fields.size(); f++) {
-            Field field = fields.get(f);
-            // a lambda or a round may hold the object of a final field, and reach it without reading the field
-            boolean isShared = Modifier.isFinal(field.getModifiers());
-            visible.set(
-                    f, read.contains(names.get(f)) || isShared || (plan.forgetsFields() && DeadFields.isFlag(field)));
+
+            visible.set(f, read.contains(names.get(f)) || (plan.forgetsFields() && DeadFields.isFlag(fields.get(f))));
         }
         return visible;
     }
