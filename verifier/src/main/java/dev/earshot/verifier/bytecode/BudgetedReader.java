@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 public final class BudgetedReader {
     private BudgetedReader() {}
 
-    /** Runs the checkpoint before each call that is read; what it throws ends the reading. */
+    /** Runs the checkpoint before each call that is read; what it throws ends the reading. The result has no system to be proved. */
     public static Reading of(Protocol<?> protocol, Runnable checkpoint) {
         return Reader.create().read(protocol, checkpoint);
     }

@@ -48,6 +48,13 @@ import java.util.stream.Stream;
  * any refusal there is no system.
  */
 public final class Reader {
+    private enum Purpose {
+        PROOF,
+        PROOF_WITH_LATE_MESSAGES,
+        /** Needs only the system as the code says it. */
+        EXPLORATION
+    }
+
     private final List<Path> roots;
 
     private Reader(List<Path> roots) {
@@ -66,7 +73,7 @@ public final class Reader {
 
     /** Reads the algorithm and its claims. */
     public Reading read(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, false, machine -> {}, rule -> {}, Optional.empty()));
+        return DeepStack.call(() -> reading(protocol, Purpose.PROOF, machine -> {}, rule -> {}, Optional.empty()));
     }
 
     /**
@@ -77,7 +84,7 @@ public final class Reader {
      */
     @Internal
     public Reading readWithRules(Protocol<?> protocol, Consumer<ClosingRule> rules, Consumer<OutputReading> output) {
-        return DeepStack.call(() -> reading(protocol, false, machine -> {}, rules, Optional.of(output)));
+        return DeepStack.call(() -> reading(protocol, Purpose.PROOF, machine -> {}, rules, Optional.of(output)));
     }
 
     Reading read(Protocol<?> protocol, Runnable checkpoint) {
@@ -85,7 +92,7 @@ public final class Reader {
             machine.checkpoint = checkpoint;
             machine.doubtsFailures = true;
         };
-        return DeepStack.call(() -> reading(protocol, false, forExplorer, rule -> {}, Optional.empty()));
+        return DeepStack.call(() -> reading(protocol, Purpose.EXPLORATION, forExplorer, rule -> {}, Optional.empty()));
     }
 
     /**
@@ -93,7 +100,8 @@ public final class Reader {
      * each process.
      */
     public Reading readLate(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, true, machine -> {}, rule -> {}, Optional.empty()));
+        return DeepStack.call(
+                () -> reading(protocol, Purpose.PROOF_WITH_LATE_MESSAGES, machine -> {}, rule -> {}, Optional.empty()));
     }
 
     /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
@@ -110,10 +118,11 @@ public final class Reader {
 
     private <P extends RoundProcess<?, ?>> Reading reading(
             Protocol<P> protocol,
-            boolean isLate,
+            Purpose purpose,
             Consumer<Machine> setUp,
             Consumer<ClosingRule> rules,
             Optional<Consumer<OutputReading>> outputs) {
+        boolean isLate = purpose == Purpose.PROOF_WITH_LATE_MESSAGES;
         Refusals refusals = new Refusals(new SourceLines(roots));
         Optional<RoundSystem> read = Optional.empty();
         List<String> notes = List.of();
@@ -142,6 +151,9 @@ public final class Reader {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
         RoundSystem said = read.orElseThrow();
+        if (purpose == Purpose.EXPLORATION) {
+            return new Reading(Optional.of(said.view()), Optional.empty(), List.of(), List.of(), Set.of());
+        }
         RoundSystem system = Presence.use(said, FieldsUnaffectedByInitOverflow.inexactInGiven(protocol, said));
         UnaryOperator<Term> restated = Presence.restating(said, system);
         closing.forEach(rule -> rules.accept(rule.map(restated)));
