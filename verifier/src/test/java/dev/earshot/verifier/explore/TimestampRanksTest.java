@@ -31,6 +31,27 @@ class TimestampRanksTest {
     }
 
     @Test
+    void a_claim_that_is_not_asked_for_need_not_be_readable() throws Exception {
+        Protocol<?> protocol = Sketch.compiled(
+                        List.of(
+                                new Sketch(
+                                        "",
+                                        "int t;",
+                                        "",
+                                        "",
+                                        "if (in.isEmpty()) t = phase();",
+                                        "spec.property(\"past\", g -> g.forAll(p -> p.t <= g.phase())); spec.property(\"bits\", g -> g.forAll(p -> Integer.bitCount(p.t) < 9));")),
+                        folder)
+                .get("");
+
+        assertThat(Explorer.explore(protocol, Sketch.among(2))).isInstanceOf(Exploration.NotRefuted.class);
+        assertThat(Explorer.explore(protocol, Sketch.among(2).withClaims("past")))
+                .isInstanceOf(Exploration.Holds.class);
+        assertThat(Explorer.explore(protocol, Sketch.among(2).withClaims("bits")))
+                .isInstanceOf(Exploration.NotRefuted.class);
+    }
+
+    @Test
     void ranks_are_used_only_where_no_code_knows_the_initial_timestamp() throws Exception {
         String ordered = "g -> g.forAll(p -> g.forAll(q -> p.moved || !q.moved || p.t < q.t))";
         Map<String, Protocol<?>> protocols = Sketch.compiled(
