@@ -14,6 +14,7 @@ import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
@@ -99,7 +100,7 @@ final class LastingObjects {
             Open next = open.remove();
             if (next.object() != null && seen.add(next.object())) {
                 if (seen.size() > MOST) {
-                    reach.doubt(where + " leads to more than " + MOST + " objects");
+                    reach.anything(where + " leads to more than " + MOST + " objects");
                     open.clear();
                     return;
                 }
@@ -140,12 +141,35 @@ final class LastingObjects {
             lambda(at);
         } else if (type.getClassLoader() == null || type.isArray()) {
             reach.doubt(at.where() + " holds a " + type.getTypeName() + ", which can change");
+            parts(at);
         } else {
             reach.use(type);
             if (at.because() == Reach.Because.OF_CLAIM) {
                 reach.given(type, Reach.Because.OF_CLAIM);
             }
             fields(at);
+        }
+    }
+
+    /** The verifier may vouch for code that holds a collection, so the lambdas and names in it count. */
+    private void parts(Open at) {
+        List<Object> parts = new ArrayList<>();
+        try {
+            if (at.object() instanceof Object[] array) {
+                Collections.addAll(parts, array);
+            } else if (at.object() instanceof Collection<?> collection) {
+                parts.addAll(collection);
+            } else if (at.object() instanceof Map<?, ?> map) {
+                parts.addAll(map.keySet());
+                parts.addAll(map.values());
+            }
+        } catch (RuntimeException e) {
+            reach.anything(at.where() + " cannot be read");
+        }
+        for (Object part : parts) {
+            if (part != null && !IMMUTABLE.contains(part.getClass())) {
+                open.add(new Open(part, at.where(), at.because()));
+            }
         }
     }
 

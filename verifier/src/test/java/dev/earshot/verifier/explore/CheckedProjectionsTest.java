@@ -2,7 +2,9 @@ package dev.earshot.verifier.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.verifier.explore.ReferenceExplorer.Keeps;
+import dev.earshot.verifier.independence.ConditionFacts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,35 @@ class CheckedProjectionsTest {
                 "out.broadcast(x);",
                 "left = Math.max(0, left - 1); if (left == 0 && in.isEmpty()) late = 1;",
                 "spec.property(\"safe\", " + claim + ");");
+    }
+
+    @Test
+    void a_claim_reads_what_the_lambdas_in_its_collections_read() throws Exception {
+        Sketch.compiled(
+                        List.of(
+                                seeing(
+                                        "an array",
+                                        "static final Condition<?>[] ALL = {(Condition<SELF>) p -> p.late == 1};",
+                                        "g -> g.none((Condition<SELF>) ALL[0])"),
+                                seeing(
+                                        "a map",
+                                        "static final Map<Integer, Condition<SELF>> ALL = Map.of(0, p -> p.late == 1);",
+                                        "g -> g.none(ALL.get(0))"),
+                                new Sketch(
+                                        "a captured array",
+                                        "int late;",
+                                        "",
+                                        "",
+                                        "",
+                                        "Condition<?>[] all = {(Condition<SELF>) p -> p.late == 1}; spec.property(\"safe\", g -> g.none((Condition<SELF>) all[0]));")),
+                        folder)
+                .forEach((name, protocol) -> {
+                    Object claim = ((Claim.OfState<?>) protocol.spec().claims().get(0)).claim();
+
+                    assertThat(new ConditionFacts(protocol, List.of()).of(claim).fields())
+                            .as(name)
+                            .contains("late");
+                });
     }
 
     @Test
