@@ -38,7 +38,11 @@ class SharedDecisionTest {
         SoftAssertions softly = new SoftAssertions();
         Sketch.compiled(
                         List.of(
-                                deciding("two values in one round", "if (left == 0) decide(x);", SAFETY),
+                                deciding("two values in one round", "if (left == 1) decide(x);", SAFETY),
+                                deciding(
+                                        "one changes the decision of another",
+                                        "if (left < 2 && id().index() == left) decide(left);",
+                                        SAFETY),
                                 deciding(
                                         "two values, one after the other",
                                         "if (left == 0 && in.isComplete()) decide(coin() ? in.min() : in.max());",

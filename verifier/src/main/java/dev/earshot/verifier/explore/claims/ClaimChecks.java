@@ -122,12 +122,10 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
      * @param symmetry gives the names under which to run them too, or null
      */
     public void onState(int[] state, int depth, Symmetry<P> symmetry) {
-        boolean isDefined = outputs.areDefined(state);
-        if (!isDefined) {
+        if (!outputs.areDefined(state)) {
             findings.undefined(depth);
         }
-        // where an output throws, a claim that throws too is passed over, so it has not run
-        boolean projects = isDefined && plan.projectsClaims();
+        boolean projects = plan.projectsClaims();
         if (projects) {
             projections = projections == null ? new CheckedProjections<>(plan, symmetry) : projections;
             projections.meet(state);

@@ -587,18 +587,8 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         if (watch != null) {
             watch.movedTo(next);
         }
-        if (plan.decision() >= 0) {
-            requireSameDecision(local, next);
-        }
-        return next;
-    }
 
-    private void requireSameDecision(int local, int next) {
-        Optional<?> before = (Optional<?>) locals.values(local)[plan.decision()];
-        Object after = locals.values(next)[plan.decision()];
-        if (before.isPresent() && before != after && !Content.key(before).equals(Content.key(after))) {
-            throw Refinement.decisionsApart("two values may be decided");
-        }
+        return next;
     }
 
     private void refuseChanged(int round, int[] mailbox, int from) {

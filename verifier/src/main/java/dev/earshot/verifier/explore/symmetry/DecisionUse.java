@@ -16,9 +16,10 @@ import org.jspecify.annotations.NullMarked;
  * Finds out whether a search may keep only the decided value, as {@link SharedDecision} does.
  *
  * <p>No round and no assumption may read the decision, so that runs are the same whoever has decided. The search gives up
- * the reduction if two values are decided in one run. Otherwise agreement and irrevocability hold, and validity is true of
- * all processes exactly if it is true of the first that decided. A process never loses its decision, so all decide in good
- * rounds if they do so from a state in which none has. No other claim may read the decision.
+ * the reduction if a successor holds two decisions. Otherwise a round keeps the decided value, or all processes really decide
+ * another one. So agreement holds, irrevocability fails exactly in the second case, and validity is true of all processes
+ * exactly if it is true of one that has decided. A process never loses its decision, so all decide in good rounds if they do so
+ * from a state in which none has. No other claim may read the decision.
  */
 @NullMarked
 public final class DecisionUse {
