@@ -164,14 +164,27 @@ class BallotRanksTest {
                         folder)
                 .get("");
 
-        Exploration exploration =
-                Explorer.explore(protocol, Sketch.among(3), new SearchScale(0, 1_000, 10_000, 16_000));
+        for (int effort = 4_000; effort < 16_000; effort += effort / 4) {
+            Exploration cut = Explorer.explore(protocol, Sketch.among(3), new SearchScale(0, 1_000, 10_000, effort));
 
-        Exploration bounded = Explorer.explore(protocol, Sketch.among(3).withRounds(4));
-        assertThat(exploration).isInstanceOf(Exploration.NotRefuted.class);
-        assertThat(exploration.strength()).isEqualTo(bounded.strength());
-        assertThat(exploration.summary().tally().states())
-                .isEqualTo(bounded.summary().tally().states());
+            Exploration bounded = Explorer.explore(
+                    protocol, Sketch.among(3).withRounds(cut.summary().bound().orElseThrow()));
+            assertThat(cut.summary().tally().states())
+                    .as("effort %d", effort)
+                    .isEqualTo(bounded.summary().tally().states());
+            assertThat(cut instanceof Exploration.Refuted)
+                    .as("effort %d", effort)
+                    .isEqualTo(bounded instanceof Exploration.Refuted);
+        }
+    }
+
+    @Test
+    void a_raised_ballot_may_reach_the_next_one() throws Exception {
+        Protocol<?> protocol = Sketch.compiled(List.of(counting("", "if (in.isEmpty()) b++;", RISING)), folder)
+                .get("");
+
+        // without that choice the trial would end the reduction, and the rounds would be bounded
+        assertThat(Explorer.explore(protocol, Sketch.among(2), SHORT)).isInstanceOf(Exploration.Holds.class);
     }
 
     @Test

@@ -97,10 +97,10 @@ class CheckedProjectionsTest {
                                 // have forgotten kept
                                 new Sketch(
                                         "a field that is forgotten in another situation",
-                                        "boolean on; int kept; int left; int seen;",
+                                        "boolean on; int kept; int left; int seen; int noise;",
                                         "on = input == 0; kept = input; left = on ? 3 : 6;",
-                                        "",
-                                        "left = Math.max(0, left - 1); if (on) seen = kept;",
+                                        "out.broadcast(0);",
+                                        "noise = in.size(); left = Math.max(0, left - 1); if (on) seen = kept;",
                                         "spec.property(\"safe\", g -> g.none(p -> p.left == 0 && p.kept == 1));")),
                         folder)
                 .forEach((name, protocol) -> {

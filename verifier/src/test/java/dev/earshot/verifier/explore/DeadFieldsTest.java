@@ -10,8 +10,11 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.Setup;
+import dev.earshot.verifier.explore.search.SearchScale;
 import dev.earshot.verifier.explore.search.Searches;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
@@ -97,6 +100,13 @@ class DeadFieldsTest {
                     "if (armed) seen = kept; if (left == 0 && coin()) kept = 0; armed = left == 0;",
                     NEVER_ONE),
             new Sketch(
+                    "after it was carried to where it is known to be live",
+                    "boolean armed; int kept; int left = 5; int seen; int noise;",
+                    "armed = input == 0; kept = input;",
+                    "out.broadcast(0);",
+                    "noise = in.size(); left = Math.max(0, left - 1); if (armed) seen = kept; armed |= left == 0;",
+                    NEVER_ONE),
+            new Sketch(
                     "as a flag",
                     "boolean kept; int left = 5; int seen;",
                     "kept = input == 1;",
@@ -131,6 +141,13 @@ class DeadFieldsTest {
             claiming(
                     "by a claim, for some initial states",
                     "spec.property(\"safe\", (init, now) -> now.forAll(p -> p.left > 0 || init.none(q -> q.kept == 1) || p.kept == 0));"),
+            new Sketch(
+                    "by a claim, in the initial state of one process",
+                    "int kept; int left; int seen;",
+                    "kept = input; left = 9 - 4 * id().index();",
+                    "",
+                    "left = Math.max(0, left - 1); if (left == 0 && id().index() == 1) seen = 1;",
+                    "spec.property(\"safe\", (init, now) -> now.forAll(p -> p.seen == 0 || init.at(p).kept == 0));"),
             late(
                     "by an assumption",
                     "",
@@ -153,6 +170,70 @@ class DeadFieldsTest {
                     .isEqualTo(expected);
         });
         softly.assertAll();
+    }
+
+    @Tag("medium")
+    @Test
+    void a_stale_read_counts_also_if_the_last_claim_of_the_search_catches_it() throws Exception {
+        Protocol<?> protocol = Sketch.compiled(
+                        List.of(late(
+                                "",
+                                "int peek() { try { return kept; } catch (RuntimeException e) { return 0; } }",
+                                "",
+                                "",
+                                "spec.property(\"safe\", g -> g.none(p -> p.left == 0 && p.peek() == 1));")),
+                        folder)
+                .get("");
+
+        assertThat(Sketch.depths(Sketch.explored(protocol, Sketch.among(2).withRounds(5))))
+                .isEqualTo(Map.of("safe", 5));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_claim_about_other_initial_states_of_a_class_reads_in_every_round_of_the_phase() throws Exception {
+        Protocol<?> protocol = Sketch.compiledSources(List.of("""
+        import dev.earshot.specs.*;
+        import java.util.*;
+        public class SELF extends DecidingProcess<Integer, Integer> {
+            int x; int kept; int hot; int left = 3;
+            protected void init(Integer input) { x = input; }
+            protected List<Round<?>> rounds() { return List.of(new Write(), new Carry(), new Clear()); }
+            abstract class Silent extends Round<Integer> { public void send(Outbox<Integer> out) {} }
+            class Write extends Silent { public void update(Mailbox<Integer> in) { kept = coin() ? x : 0; } }
+            class Carry extends Silent { public void update(Mailbox<Integer> in) { if (left > 0) left--; else hot = 1; } }
+            class Clear extends Silent { public void update(Mailbox<Integer> in) { kept = 0; hot = 0; } }
+            static final class Claims implements Specification<SELF> {
+                public void specify(Spec<SELF> spec) {
+                    spec.property("safe", (init, now) -> now.forAll(p -> p.hot == 0 || init.none(q -> q.x == 1) || p.kept == 0));
+                }
+            }
+        }
+        """), folder).get(0);
+
+        assertThat(Sketch.depths(Sketch.explored(protocol, Sketch.among(2)))).isEqualTo(Map.of("safe", 11));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_copy_that_does_not_repeat_the_first_rounds_is_given_up() throws Exception {
+        Protocol<?> loaded = Sketch.compiled(
+                        List.of(reading("", "", "seen = kept; } if (coin()) { kept = 1 - kept;")), folder)
+                .get("");
+        Protocol<?> edited =
+                Sketch.compiled(List.of(reading("", "", "")), folder).get("");
+        Files.copy(
+                classFile(edited.rounds().get(0)),
+                classFile(loaded.rounds().get(0)),
+                StandardCopyOption.REPLACE_EXISTING);
+
+        Exploration exploration = Explorer.explore(loaded, Sketch.among(2).withRounds(9), new SearchScale(5, 0, 0, 0));
+
+        assertThat(Sketch.depths(exploration)).isEqualTo(Map.of("safe", 5));
+    }
+
+    private static Path classFile(Class<?> type) throws Exception {
+        return Path.of(type.getResource(type.getName() + ".class").toURI());
     }
 
     @Tag("medium")

@@ -83,6 +83,21 @@ class NamedStatesTest {
         for (Map.Entry<String, Protocol<?>> each : Sketch.compiled(
                         List.of(
                                 noting("init", "if (id().index() == 2) x = 1;", NOTE, FEW),
+                                // these two hold a name from the start, so nothing else has ended their symmetry before
+                                new Sketch(
+                                        "a name in init",
+                                        MAP + "Pid first;",
+                                        "first = Pid.of(0);",
+                                        "out.broadcast(x);",
+                                        NOTE,
+                                        FEW),
+                                new Sketch(
+                                        "a name in an assumption",
+                                        MAP + "Pid self;",
+                                        "self = id();",
+                                        "out.broadcast(x);",
+                                        NOTE,
+                                        "spec.property(\"same\", (init, now) -> now.forAll(p -> p.x == 0)); spec.assume(\"led\", g -> g.forAll(p -> g.heard(p, g.at(Pid.of(0)))));"),
                                 noting("an update", "", "if (heard.containsKey(Pid.of(2))) x = 1; " + NOTE, FEW),
                                 noting(
                                         "the order of senders",

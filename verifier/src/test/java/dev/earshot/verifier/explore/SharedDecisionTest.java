@@ -79,6 +79,32 @@ class SharedDecisionTest {
     }
 
     @Test
+    void a_decision_that_changes_through_an_alias_is_not_shared() throws Exception {
+        Protocol<?> protocol = Sketch.compiledSources(List.of("""
+        import dev.earshot.specs.*;
+        import java.util.*;
+        public class SELF extends DecidingProcess<Integer, List<Integer>> {
+            List<Integer> mine = new ArrayList<>(); int left = 4;
+            protected void init(Integer input) {}
+            protected List<Round<?>> rounds() { return List.of(new Step()); }
+            class Step extends Round<Integer> {
+                public void send(Outbox<Integer> out) {}
+                public void update(Mailbox<Integer> in) {
+                    if (left == 3) decide(mine);
+                    if (left == 1 && coin()) mine.add(1);
+                    left = Math.max(0, left - 1);
+                }
+            }
+            static final class Claims implements Specification<SELF> {
+                public void specify(Spec<SELF> spec) { spec.property("agreement", Consensus.agreement()); }
+            }
+        }
+        """), folder).get(0);
+
+        assertThat(Sketch.depths(Sketch.explored(protocol, Sketch.among(2)))).isEqualTo(Map.of("agreement", 4));
+    }
+
+    @Test
     void good_phases_start_from_states_in_which_nobody_has_decided() throws Exception {
         String late = "spec.termination(\"ends\").from(\"late\", g -> g.forAll(p -> p.left == 0))";
         String goal = ".when(PerRound.complete()).then(\"decided\", Consensus.allDecided());";

@@ -90,6 +90,7 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
         this.protocol = plan.setup().protocol();
         this.lazy = new LazyHearing(n);
         this.facts = plan.remembersClaims() ? plan.conditions() : null;
+        this.listings = plan.isLarge() ? LISTINGS_BEFORE_ANALYSIS : 0;
         this.values = plan.permutesValues() ? ValueSymmetry.of(plan, plan.layout()) : null;
         this.everything = List.of(
                 protocol.isAltered() ? Product.trusting(new MaskSet[n], 0) : new Product(new MaskSet[n], false));

@@ -114,7 +114,7 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
         // exact as far as it is compared
         double outcomes =
                 (double) initials.size() * covered * n * plan.roundNumbers() * plan.shifts().length * coordinators();
-        if (outcomes > FEW && !readsFieldsOnly) {
+        if ((outcomes > FEW || plan.isLarge()) && !readsFieldsOnly) {
             readsFieldsOnly = plan.setup().claims().stream()
                     .noneMatch(claim -> claim instanceof Claim.OfPair<P> pair
                             && claim.kind() != Claim.Kind.STEP
