@@ -329,6 +329,32 @@ class DeadFieldsTest {
                         "states forget [noise] where nothing reads them before they are written again; every read was traced");
     }
 
+    @Tag("medium")
+    @Test
+    void a_search_whose_first_round_was_costly_does_not_start_again() throws Exception {
+        String update = "if (!done) for (int i = 0; i < %d; i++) noise += coin() ? 1 : 0; done = true;";
+        Map<String, Protocol<?>> protocols = Sketch.compiled(
+                List.of(
+                        new Sketch(
+                                "cheap", "int noise; boolean done;", "", "out.broadcast(0);", update.formatted(3), ""),
+                        new Sketch(
+                                "costly",
+                                "int noise; boolean done;",
+                                "",
+                                "out.broadcast(0);",
+                                update.formatted(14),
+                                "")),
+                folder);
+        SearchScale scale = new SearchScale(10, 0, 0, SearchScale.USUAL.successors());
+
+        protocols.forEach((name, protocol) -> assertThat(new Searches<>(Setup.of(protocol, Sketch.among(3)), scale)
+                        .run()
+                        .plan()
+                        .isLarge())
+                .as(name)
+                .isEqualTo(name.equals("cheap")));
+    }
+
     @Test
     void a_small_search_keeps_all_fields() {
         assertThat(new Searches<>(Setup.of(noisy(), Sketch.among(3)))

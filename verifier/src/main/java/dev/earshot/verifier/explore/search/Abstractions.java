@@ -42,6 +42,12 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
     /** To run all code under every renaming pays only in a search that is so many times larger. */
     private static final int FOR_NAMES = 25;
 
+    /**
+     * So much effort is soon repeated. With more, as where each state has thousands of successors, the first rounds may be most
+     * of the search. It then starts again only once its end is seen to be far.
+     */
+    private static final long REPEATABLE = 250_000;
+
     private enum Stage {
         /** The search is small. */
         SMALL,
@@ -163,7 +169,10 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
         if (search.size() < due || !search.mayGrowBy(stage == Stage.SMALL ? ROOM : GROWTH)) {
             return false;
         }
-        return stage == Stage.SMALL ? begins(search) : forgetsMore(search);
+        if (stage != Stage.SMALL) {
+            return forgetsMore(search);
+        }
+        return (search.effort() <= REPEATABLE || search.stillDoubles()) && begins(search);
     }
 
     private boolean begins(Search<P> search) {

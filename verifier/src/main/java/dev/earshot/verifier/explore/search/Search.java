@@ -192,7 +192,7 @@ public final class Search<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether the last phase has found more states than all rounds before it. Then the end is far, if there is one. */
-    private boolean stillDoubles() {
+    boolean stillDoubles() {
         int perPhase = plan.rounds().perPhase();
         return rounds() >= Math.max(FIRST_ROUNDS, perPhase)
                 && storedWithin(rounds()) > 2 * storedWithin(rounds() - perPhase);
@@ -215,7 +215,8 @@ public final class Search<P extends RoundProcess<?, ?>> {
         return Optional.empty();
     }
 
-    private long effort() {
+    /** The work so far, in successors. */
+    long effort() {
         return workers.stream().mapToLong(SearchContext::effort).sum();
     }
 
