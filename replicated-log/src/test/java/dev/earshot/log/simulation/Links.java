@@ -71,6 +71,15 @@ final class Links {
         late.forEach(Runnable::run);
     }
 
+    /** The time until all frames that are under way to this machine have arrived. */
+    long backlogTo(Machine to) {
+        long last = Arrays.stream(lastArrival)
+                .mapToLong(row -> row[to.number])
+                .max()
+                .orElse(0);
+        return Math.max(0, last - world.time.now());
+    }
+
     /** The time since the last packet between two members of its log. */
     long silence() {
         return world.time.now() - lastPacket;

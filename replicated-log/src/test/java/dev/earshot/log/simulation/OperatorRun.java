@@ -258,7 +258,8 @@ final class OperatorRun {
 
     /** To refuse every command would keep the bound too. */
     private void handOverOnceCurrent(Machine laggard) {
-        world.run(BACKLOG * TIMEOUT / 4);
+        // it can catch up from a follower while old frames of the leader still fill their link at the slow pace
+        world.run(Math.max(BACKLOG * TIMEOUT / 4, world.links.backlogTo(laggard) + TIMEOUT));
         Member member = laggard.member();
         long slot = operator.view().slot();
         boolean votes = operator.seats().stream()
