@@ -149,17 +149,18 @@ public final class ToldResults<P extends RoundProcess<?, ?>> {
         }
         Object[] own = protocol.fields().values(process);
         Object[] values = protocol.fields().values(teller);
+        // an output that depends on who has it may appear only at the teller
+        ProcessHost<P> owner = Content.differ(result, output(host, values)) ? copy(teller, teller.round()) : host;
         for (int field = 0; field < values.length; field++) {
             Object[] kept = values.clone();
             kept[field] = own[field];
-            protocol.fields().restore(host.process(), kept);
-            values = Content.differ(result, output(host)) ? values : kept;
+            values = Content.differ(result, output(owner, kept)) ? values : kept;
         }
-        protocol.fields().restore(host.process(), withoutInitialValues(values, own, teller));
-        boolean showsOtherValue = output(host).isPresent() && Content.differ(result, output(host));
-        if (showsOtherValue || output(copy(run.initial().at(teller), 0)).isPresent()) {
-            protocol.fields().restore(host.process(), values);
-        }
+        Object[] computed = withoutInitialValues(values, own, teller);
+        Optional<?> shown = output(owner, computed);
+        boolean takesInitial = (shown.isPresent() && Content.differ(result, shown))
+                || output(copy(run.initial().at(teller), 0)).isPresent();
+        protocol.fields().restore(host.process(), takesInitial ? values : computed);
         return host.process();
     }
 
@@ -181,6 +182,11 @@ public final class ToldResults<P extends RoundProcess<?, ?>> {
         protocol.fields().copy(process, host.process());
         host.moveTo(round);
         return host;
+    }
+
+    private Optional<?> output(ProcessHost<P> host, Object[] fields) {
+        protocol.fields().restore(host.process(), fields);
+        return output(host);
     }
 
     /** Empty if it throws, as it may in a state that is put together. */

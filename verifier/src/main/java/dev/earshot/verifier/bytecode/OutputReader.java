@@ -67,6 +67,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     Optional<OutputReading> read(RoundSystem system) {
         Var p = Var.fresh("p", Sort.PID);
         List<Term> present = new ArrayList<>();
+        List<Datum> values = new ArrayList<>();
         Set<Function> functions = new HashSet<>();
         machine.onCall = this::noted;
         for (int round = 0; round < system.rounds().size(); round++) {
@@ -74,6 +75,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                 return Optional.empty();
             }
             present.add(output.present());
+            values.add(output.content());
             output.map(term -> {
                 functions.addAll(Rewriting.functions(term));
                 return term;
@@ -87,6 +89,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                 .map(redirected -> new OutputReading(
                         p,
                         present,
+                        values,
                         functions,
                         withGoals(system.claims(), system.terminations()),
                         redirected,

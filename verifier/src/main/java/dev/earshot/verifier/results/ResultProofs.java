@@ -5,18 +5,26 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.StatedClaim.At;
 import dev.earshot.verifier.transition.StatedClaim.Kind;
+import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,6 +40,9 @@ public final class ResultProofs {
         boolean proves(Sequent sequent);
     }
 
+    /** A condition that follows within so many cases needs no solver. */
+    private static final int CASES = 64;
+
     private final RoundSystem system;
     private final OutputReading output;
     private final Predicate<String> isProved;
@@ -39,6 +50,11 @@ public final class ResultProofs {
     private final Premises premises;
     private final ComposedObligations composed;
     private final ToldView view;
+    private final Map<String, List<Obligation>> obligations = new HashMap<>();
+    private final Fingerprint fingerprints = new Fingerprint();
+
+    /** By fingerprint, since many claims and rounds ask the same. */
+    private final Map<ByteBuffer, Boolean> validity = new HashMap<>();
 
     /**
      * For a system whose invariants are proved if any of its claims is.
@@ -65,29 +81,59 @@ public final class ResultProofs {
         return obligations(claim).stream().allMatch(this::isValid);
     }
 
-    /** A claim, and what it says at one round once results are told. */
-    private record Obligation(GuidedClaim claim, At at, Term goal) {}
+    /** What a claim says at one round of computed results, and what must follow once results are told. */
+    private record Obligation(GuidedClaim claim, int round, Term own, Term goal) {}
+
+    /** A claim must be true of told results, and its code must not throw on them. */
+    private List<Obligation> obligations(String name) {
+        return obligations.computeIfAbsent(name, any -> {
+            List<Obligation> all = new ArrayList<>();
+            for (GuidedClaim claim : named(output.claims(), name).toList()) {
+                for (At at : claim.at()) {
+                    restated(name, at, At::formula)
+                            .forEach(goal -> all.add(new Obligation(claim, at.round(), at.formula(), goal)));
+                    Term evaluated = Terms.and(at.formula(), isDefined(at));
+                    restated(name, at, ResultProofs::isDefined)
+                            .forEach(goal -> all.add(new Obligation(claim, at.round(), evaluated, goal)));
+                }
+            }
+            return all;
+        });
+    }
+
+    private static Term isDefined(At at) {
+        return Terms.and(at.defined().stream()
+                .filter(operation -> operation.kind() == Definedness.Kind.DEFINED)
+                .map(Definedness::closed)
+                .filter(condition -> !Tautology.isFound(condition, CASES))
+                .toList());
+    }
 
     /**
      * A claim may reach an output through {@code output()}, or through the fields behind it. It must hold if only the
-     * former shows a told result, and also if the latter do.
+     * former shows a told result, if the latter do, and if only those fields do that the monitor of a run sets.
+     *
+     * @param part selects what is restated of the claim
      */
-    private List<Obligation> obligations(String name) {
-        List<Obligation> obligations = new ArrayList<>();
-        for (GuidedClaim claim : named(output.claims(), name).toList()) {
-            for (At at : claim.at()) {
-                Stream<Term> ofCalls = named(output.redirected(), name)
-                        .flatMap(it -> it.at(at.round()).stream())
-                        .map(At::formula)
-                        .filter(ResultProofs::isRedirected)
-                        .map(formula -> view.ofRedirected(formula, at.round()));
-                Stream.concat(Stream.of(view.ofFields(at.formula(), at.round())), ofCalls)
-                        .filter(goal -> !goal.equals(at.formula()))
-                        .distinct()
-                        .forEach(goal -> obligations.add(new Obligation(claim, at, goal)));
-            }
-        }
-        return obligations;
+    private Stream<Term> restated(String name, At at, Function<At, Term> part) {
+        Term stated = part.apply(at);
+        Stream<Term> ofCalls = named(output.redirected(), name)
+                .flatMap(it -> it.at(at.round()).stream())
+                .map(part)
+                .filter(ResultProofs::isRedirected)
+                .map(formula -> view.ofRedirected(formula, at.round()));
+        Stream<Term> ofMixture = view.ofMixedFields(stated, at.round(), this::isValidInAllStates).stream();
+        return Stream.of(Stream.of(view.ofFields(stated, at.round())), ofCalls, ofMixture)
+                .flatMap(goals -> goals)
+                .filter(goal -> !goal.equals(stated))
+                .distinct();
+    }
+
+    private boolean isValidInAllStates(Term formula) {
+        String name = "the fields of a told result";
+        return validity.computeIfAbsent(
+                ByteBuffer.wrap(fingerprints.of(formula)),
+                any -> solver.provesAtOnce(premises.sequent(name, premises.constants(), name, formula)));
     }
 
     private static boolean isRedirected(Term formula) {
@@ -101,8 +147,8 @@ public final class ResultProofs {
 
     /** Most claims imply their own restatement. The others may use all that is proved. */
     private boolean isValid(Obligation it) {
-        int round = it.at().round();
-        Labelled own = new Labelled(it.claim().name() + ", as computed", it.at().formula());
+        int round = it.round();
+        Labelled own = new Labelled(it.claim().name() + ", as computed", it.own());
         List<Labelled> few = new ArrayList<>(premises.constants());
         few.add(own);
         String name = "if told: " + it.claim().name();

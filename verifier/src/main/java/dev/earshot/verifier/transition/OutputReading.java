@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param process the variable of {@code present}
  * @param present by the place of a round, whether the process has an output at its start
+ * @param values by the place of a round, the output that the process has then, if any
  * @param functions the state functions on which an output depends
  * @param claims those of the specification, and the goal of each termination under its name. What is known about null
  *     references has not simplified them
@@ -33,6 +34,7 @@ import org.jspecify.annotations.NullMarked;
 public record OutputReading(
         Var process,
         List<Term> present,
+        List<Datum> values,
         Set<Function> functions,
         List<GuidedClaim> claims,
         List<GuidedClaim> redirected,
@@ -44,6 +46,7 @@ public record OutputReading(
     /** Copies the collections. */
     public OutputReading {
         present = List.copyOf(present);
+        values = List.copyOf(values);
         functions = Set.copyOf(functions);
         claims = List.copyOf(claims);
         redirected = List.copyOf(redirected);
@@ -57,11 +60,19 @@ public record OutputReading(
                 .collect(Collectors.toSet());
     }
 
+    /** The fields of the system that an output reads, wholly or in part. */
+    public List<StateVariable> fields(RoundSystem system) {
+        return system.variables().stream()
+                .filter(field -> field.functions().stream().anyMatch(functions::contains))
+                .toList();
+    }
+
     /** The reading with its terms changed. */
     public OutputReading map(UnaryOperator<Term> change) {
         return new OutputReading(
                 process,
                 present.stream().map(change).toList(),
+                values.stream().map(value -> value.map(change)).toList(),
                 functions,
                 claims.stream().map(claim -> claim.map(change)).toList(),
                 redirected.stream().map(claim -> claim.map(change)).toList(),
