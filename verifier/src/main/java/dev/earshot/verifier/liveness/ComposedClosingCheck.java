@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Whether good rounds that were proved together still reach their goal if some of them close early.
@@ -42,7 +43,7 @@ final class ComposedClosingCheck {
     record Found(int link, EarlyClosingExample example) {}
 
     /**
-     * @param last the last good round whose proof has used earlier ones
+     * @param last the good round whose claim is to be reached
      * @param early by good round, those up to the last that may miss their conditions; at least one
      */
     ComposedClosingCheck(
@@ -80,6 +81,31 @@ final class ComposedClosingCheck {
                 OperationOrigin.STATEMENT,
                 List.of());
         this.obligation = new ComposedObligation(link, link, complete, phase, last);
+    }
+
+    /**
+     * The good rounds whose claims must be reached, in order. Besides the last composed one, these are the rounds before
+     * a condition that reads the state. Only their claims show that it can be met, and a check that assumes it would
+     * pass wherever closing early has made it impossible.
+     *
+     * @param lastComposed the last good round whose proof has used earlier ones; -1 if none has
+     */
+    static List<Integer> ends(RoundSystem system, GoodRoundChain chain, int lastComposed) {
+        return IntStream.rangeClosed(0, lastComposed)
+                .filter(link -> link == lastComposed || readsState(system, chain, link + 1))
+                .boxed()
+                .toList();
+    }
+
+    private static boolean readsState(RoundSystem system, GoodRoundChain chain, int link) {
+        Term when = LiveProcessTerms.stated(
+                chain.links().get(link).conditions(), system.places().inPhases(link));
+        return !LiveProcessTerms.isStateless(LiveProcessTerms.heardByAll(when));
+    }
+
+    /** That the rounds reach the claim of the last. */
+    Sequent sequent() {
+        return inCone;
     }
 
     /** Whether the rounds are proved, for all n, to reach the claim of the last. */

@@ -68,6 +68,11 @@ final class LiveGoal {
     }
 
     private boolean isReachedByAll(Condition condition, Term known) {
+        return prover.glance(byAll(condition, known)) instanceof Outcome.Proved;
+    }
+
+    /** That the good rounds together bring the condition about, if every process hears the live ones in each. */
+    Sequent byAll(Condition condition, Term known) {
         ComposedPhase phase = ComposedPhase.of(system);
         List<Labelled> given = new ArrayList<>(phase.goodRounds(chain, last + 1));
         given.add(new Labelled("the goal", phase.at(last, system.after(round, formula()))));
@@ -81,7 +86,7 @@ final class LiveGoal {
         List<Labelled> amongLive = whole.hypotheses().stream()
                 .map(it -> new Labelled(it.label(), LiveProcessTerms.heardByAll(it.formula())))
                 .toList();
-        return prover.glance(new Sequent(whole.name(), amongLive, whole.goal())) instanceof Outcome.Proved;
+        return new Sequent(whole.name(), amongLive, whole.goal());
     }
 
     private boolean isReachedByLast(Condition condition, Term known) {

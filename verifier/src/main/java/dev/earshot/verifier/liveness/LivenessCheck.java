@@ -6,8 +6,13 @@ import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.GoodRoundChain;
@@ -15,13 +20,13 @@ import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the crashes that the good rounds of a proved claim tolerate, and the rounds that can close too early. */
@@ -79,35 +84,69 @@ public final class LivenessCheck {
     public Findings examine(GoodRoundChain chain, int lastComposed, Prover prover, Counterexamples<?> real) {
         Premises premises = new Premises(system);
         LiveSetRequirements demands = LiveSetRequirements.of(system, chain, runtime, premises, prover);
-        NavigableMap<Integer, SuspectRound> doubts = new TreeMap<>();
-        NavigableMap<Integer, EarlyClosingCheck> composed = new TreeMap<>();
-        Map<Integer, Integer> ruleOf = new HashMap<>();
+        NavigableMap<Integer, EarlyClosingCheck> early = new TreeMap<>();
+        NavigableMap<Integer, Integer> ruleOf = new TreeMap<>();
         for (int link = 0; link < chain.links().size(); link++) {
             for (int index = 0; index < rules.size(); index++) {
                 if (system.places().inPhases(link) != rules.get(index).round()
-                        || chain.links().get(link).conditions().isEmpty()
-                        || hasCase(doubts.get(index))) {
+                        || chain.links().get(link).conditions().isEmpty()) {
                     continue;
                 }
                 EarlyClosingCheck closing =
                         new EarlyClosingCheck(system, premises, chain, link, rules.get(index), demands.quorums());
-                if (closing.isGood(prover)) {
-                    continue;
-                }
-                if (link <= lastComposed) {
-                    composed.put(link, closing);
+                if (!closing.isGood(prover)) {
+                    early.put(link, closing);
                     ruleOf.put(link, index);
-                } else {
-                    doubt(closing, index, prover, real).ifPresent(it -> doubts.put(it.rule(), it));
                 }
             }
         }
-        if (!composed.isEmpty()) {
-            ComposedClosingCheck together = new ComposedClosingCheck(system, chain, lastComposed, composed);
-            doubts(together, ruleOf, prover, real)
-                    .forEach(it -> doubts.merge(it.rule(), it, (known, other) -> hasCase(known) ? known : other));
+
+        int last = early.isEmpty() ? -1 : Math.max(lastComposed, lastComposedByPart(chain, premises, prover));
+        NavigableMap<Integer, SuspectRound> doubts = new TreeMap<>();
+        Consumer<SuspectRound> note =
+                it -> doubts.merge(it.rule(), it, (known, other) -> hasCase(known) ? known : other);
+        early.tailMap(last, false).forEach((link, closing) -> {
+            int rule = Objects.requireNonNull(ruleOf.get(link));
+            if (!hasCase(doubts.get(rule))) {
+                doubt(closing, rule, prover, real).ifPresent(note);
+            }
+        });
+        for (int end : ComposedClosingCheck.ends(system, chain, last)) {
+            NavigableMap<Integer, EarlyClosingCheck> composed = early.headMap(end, true);
+            if (!composed.isEmpty()) {
+                doubts(new ComposedClosingCheck(system, chain, end, composed), ruleOf.headMap(end, true), prover, real)
+                        .forEach(note);
+            }
         }
         return new Findings(CrashTolerance.of(system, chain, demands), List.copyOf(doubts.values()));
+    }
+
+    /**
+     * The last good round for which the proof of a sequence's part may have used earlier ones, or claims that it inferred
+     * between them; -1 if there is none.
+     */
+    private int lastComposedByPart(GoodRoundChain chain, Premises premises, Prover prover) {
+        boolean isOfPart = system.settled().stream()
+                .anyMatch(part ->
+                        part.terminations().contains(chain) || part.goals().containsKey(chain));
+        for (int link = chain.links().size() - 1; isOfPart && link > 0; link--) {
+            if (!(ProofSearch.Goal.briefly(prover, alone(chain, link, premises)) instanceof Outcome.Proved)) {
+                return link;
+            }
+        }
+        return -1;
+    }
+
+    /** That a good round, other than the first, reaches its claim from that of the round before. */
+    private Sequent alone(GoodRoundChain chain, int link, Premises premises) {
+        int round = system.places().inPhases(link);
+        GuidedClaim before = chain.links().get(link - 1).reached();
+        GuidedClaim then = chain.links().get(link).reached();
+        List<Labelled> given = premises.stepping(round);
+        given.add(new Labelled(before.name(), LiveProcessTerms.stated(List.of(before), round)));
+        given.addAll(premises.conditions(chain.links().get(link), round));
+        Term reached = LiveProcessTerms.stated(List.of(then), system.places().place(round + 1));
+        return premises.sequent(chain.name(), given, then.name(), system.after(round, reached));
     }
 
     private static boolean hasCase(@Nullable SuspectRound doubt) {
