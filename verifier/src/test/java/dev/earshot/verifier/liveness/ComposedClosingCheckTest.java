@@ -59,6 +59,7 @@ class ComposedClosingCheckTest {
                 Polls.of(Polls.Deaf::new));
     }
 
+    @Tag("heavy")
     @ParameterizedTest(name = "{index}")
     @MethodSource("polls")
     void the_warnings_are_those_of_all_runs_of_small_groups(Protocol<? extends Poll> poll) {
