@@ -26,13 +26,15 @@ setlocal DisableDelayedExpansion
 
 rem The names are those of the argument files in lib\earshot\launcher, among which start.sh chooses too.
 if not defined collector set "young="
-if not "%~1"=="verify" if not "%~1"=="log" set "young="
+if not "%~1"=="verify" if not "%~1"=="explore" if not "%~1"=="thresholds" if not "%~1"=="log" set "young="
 if defined young if "%~1"=="log" set "young=growing-generation"
 for %%c in (run sample node propose worker) do if "%~1"=="%%c" set "compiler="
 if "%~1"=="log" if not "%~2"=="serve" if not "%~2"=="local" set "compiler="
 if defined compiler if "%~1"=="log" set "compiler=%inlining%"
 if defined compiler if "%~1"=="simulate" set "compiler=%inlining%"
 if defined compiler if "%~1 %~2"=="verify --all" set "compiler=%inlining% catalogue"
+if defined inlining if "%~1 %compiler%"=="verify quick-compiler" set "compiler=quick-compiler quick-inlining"
+if defined inlining if "%~1 %compiler%"=="thresholds quick-compiler" set "compiler=quick-compiler quick-inlining"
 set "member="
 for %%c in (node log) do if "%~1"=="%%c" set "member=member"
 set "launcher=%~dp0..\lib\earshot\launcher"

@@ -280,6 +280,7 @@ class LauncherTest {
         "JDK_JAVA_OPTIONS, \"-XX:+UseG1GC\", UseG1GC += true",
         "EARSHOT_JAVA_OPTS, -XX:TieredStopAtLevel=4, TieredStopAtLevel += 4",
         "JAVA_TOOL_OPTIONS, -XX:TieredStopAtLevel=4, TieredStopAtLevel += 4",
+        "JAVA_TOOL_OPTIONS, -XX:-UseTransparentHugePages, UseTransparentHugePages += false",
         "EARSHOT_JAVA_OPTS, -Xmn16m, MaxNewSize += 16777216",
         "EARSHOT_JAVA_OPTS, -Xmx32m, MaxHeapSize += 33554432"
     })
@@ -323,7 +324,9 @@ class LauncherTest {
         "log local, '', -XX:MaxInlineLevel=6",
         "log serve group.conf p0, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
         "log status, '', ''",
-        "verify X, '', -XX:TieredStopAtLevel=1",
+        "verify X, '', -XX:C1MaxInlineLevel=3 -XX:TieredStopAtLevel=1",
+        "verify X, -XX:C1MaxInlineLevel=9, -XX:TieredStopAtLevel=1 -XX:C1MaxInlineLevel=9",
+        "explore X, '', -XX:TieredStopAtLevel=1",
         "verify --no-cache --all, '', -XX:-OmitStackTraceInFastThrow -XX:MaxInlineLevel=6",
         "verify --all, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2"
     })

@@ -20,6 +20,7 @@ final class LauncherFiles {
             "jdk23.args",
             "member.args",
             QUICK_COMPILER,
+            "quick-inlining.args",
             "young-generation.args");
 
     private LauncherFiles() {}

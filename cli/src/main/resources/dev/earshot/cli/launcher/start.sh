@@ -2,7 +2,7 @@
 # Starts the JVM of a command, for a clone, an installation and a project alike. Loaded after java.sh. The caller
 # defines fail, sets launcher to this folder, and calls choose_options, optionally use_class_archive, and start.
 : "${launcher:?}" "${java:?}" "${real:?}" "${major:?}"
-archive=
+archive='' pages=''
 
 # what cannot be written must not look like success: without stdout the first file that Java opens would take its place
 (: 3>&1) 2>/dev/null || fail 'stdout is closed; give it a file or /dev/null'
@@ -18,9 +18,13 @@ esac
 # Sets options to the names of the argument files for the command line "$@". earshot.cmd chooses among the same files.
 choose_options() {
   command=${1:-} subcommand=${2:-}
-  collector=collector young=young-generation compiler=quick-compiler inlining=inlining
+  collector=collector young=young-generation compiler=quick-compiler inlining=inlining pages=huge
   yield_to_user
-  case $command in verify) ;; log) young=${young:+growing-generation} ;; *) young= ;; esac
+  case $command in
+    verify | explore | thresholds) ;;
+    log) young=${young:+growing-generation} pages= ;;
+    *) young='' pages= ;;
+  esac
   case $command in
     # where code of ours runs long, not the solver, the optimising compiler is worth what it costs
     run | sample | node | propose | worker) compiler= ;;
@@ -41,6 +45,9 @@ choose_options() {
         [ "$argument" != --all ] || compiler=${compiler:+$inlining catalogue}
       done
       ;;
+  esac
+  case "$command $compiler" in
+    'verify quick-compiler' | 'thresholds quick-compiler') compiler="$compiler${inlining:+ quick-inlining}" ;;
   esac
   options="$collector $young $compiler"
   case $command in node | log) options="$options member" ;; esac
@@ -66,8 +73,9 @@ yield_to_user() {
       -Xm[snx]* | -XX:*NewSize=* | -XX:NewRatio=* | -XX:*HeapSize=* | -XX:MaxRAM*) young= ;;
       -XX:*Tiered* | -XX:CompilationMode=*) compiler= ;;
       -XX:*Inline*) inlining= ;;
+      -XX:*Pages*) pages= ;;
       # a file of options may hold any of these
-      @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector='' young='' compiler='' ;;
+      @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector='' young='' compiler='' pages='' ;;
       -agentlib:jdwp* | -Xrunjdwp*) debugged=yes ;;
     esac
   done
@@ -120,6 +128,12 @@ dump_classes() (
     && mv -f "$fresh/archive" "$archive"
 ) </dev/null >/dev/null 2>&1
 
+# Huge pages spare most faults of a new heap. Other systems do not know the option, or warn of it.
+has_huge_pages_on_request() {
+  { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null || return 1
+  case $modes in *'[madvise]'*) ;; *) return 1 ;; esac
+}
+
 # Becomes the JVM. $1 says how to repair this Earshot; the other arguments are Java's, and override the chosen options.
 start() {
   repair=$1
@@ -132,8 +146,13 @@ start() {
   done
   if [ -n "$archive" ]; then
     set -- -XX:SharedArchiveFile="$archive" -Xshare:auto '-Xlog:cds*=off' "$@"
-    # moving the archive to a random address takes half of the JVM's start, so only a verification does without that
-    [ "$command" != verify ] || set -- -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "$@"
+    # moving the archive to a random address takes half of the JVM's start; these commands serve nobody, and do without
+    case $command in
+      verify | explore | thresholds) set -- -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "$@" ;;
+    esac
+  fi
+  if [ -n "$pages" ] && has_huge_pages_on_request; then
+    set -- -XX:+UseTransparentHugePages "$@"
   fi
 
   # A JVM that cannot start exits with 1, the code of a refuted claim, and after exec nobody is left to correct that. So
