@@ -105,7 +105,10 @@ final class Commands {
 
     private static CommandLine line(List<Class<?>> commands) {
         CommandLine line = new CommandLine(new Commands());
-        commands.forEach(line::addSubcommand);
+        // a reference to a method of picocli would keep its class out of the class archive
+        for (Class<?> command : commands) {
+            line.addSubcommand(command);
+        }
         line.setUsageHelpWidth(100);
         line.setUsageHelpLongOptionsMaxWidth(30);
         line.setInterpolateVariables(false);

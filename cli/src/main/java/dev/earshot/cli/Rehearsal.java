@@ -2,7 +2,6 @@ package dev.earshot.cli;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
-import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.protocols.consensus.OneThirdRule;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
@@ -13,32 +12,54 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.report.EarlyRefutation;
 import dev.earshot.verifier.report.Replays;
-import dev.earshot.verifier.store.ProofStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** Runs the usual commands once and prints nothing, so that the launcher script can archive the classes they load. */
 final class Rehearsal {
     private Rehearsal() {}
 
     /** Runs them in this process; see JEP 310. */
-    public static void main(String[] args) {
+    public static void main(String[] args) throws IOException {
         unpackSolver();
+        Path scratch = Files.createTempDirectory("earshot-rehearsal");
+        try {
+            rehearse(scratch);
+        } finally {
+            try (Stream<Path> files = Files.walk(scratch)) {
+                files.sorted(Comparator.reverseOrder())
+                        .forEach(file -> file.toFile().delete());
+            }
+        }
+    }
+
+    private static void rehearse(Path scratch) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Path here = Path.of("").toAbsolutePath();
-        Console console =
-                new Console(here, here, nowhere, nowhere, false, false, false, System::nanoTime, new Folders());
+        Console console = new Console(
+                scratch,
+                scratch.resolve("cache"),
+                nowhere,
+                nowhere,
+                false,
+                true,
+                false,
+                System::nanoTime,
+                new Folders());
         Shell.run(console, "list");
         Shell.run(console, "--help");
-        ProofStore store = ProofStore.inMemory();
         // the second time loads what reads the cache
         for (int i = 0; i < 2; i++) {
-            Shell.run(console, verify -> ((VerifyCommand) verify).use(store), "verify", "LastVoting", "--cases", "20");
+            Shell.run(console, "verify", "LastVoting", "--cases", "20");
         }
+        Shell.run(console, "verify", RehearsedVote.class.getName(), "--classpath", ".", "--cases", "20");
         new Refuting().run();
+        Shell.run(console, "explore", "LastVoting", "--n", "4", "--claim", "agreement", "--claim", "irrevocability");
         Shell.run(console, "sample", "OneThirdRule", "--n", "3", "--rounds", "100");
         Shell.run(console, "run", "LastVoting", "--n", "3");
     }

@@ -123,7 +123,7 @@ public final class Shell {
             String argument = unmatched.getUnmatched().get(0);
             if (where.getSubcommands().isEmpty() || argument.startsWith("-")) {
                 List<String> options = where.getCommandSpec().options().stream()
-                        .map(CommandLine.Model.OptionSpec::longestName)
+                        .map(option -> option.longestName())
                         .toList();
                 return argument.startsWith("-")
                         ? "unknown option " + argument + Nearest.question(argument, options) + "; see " + help
