@@ -1,6 +1,7 @@
 package dev.earshot.verifier.smt;
 
 import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Context;
 import com.microsoft.z3.Model;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
@@ -43,9 +44,21 @@ final class FiniteSolver {
     private static final String SKIPPED = "large integers were skipped";
 
     private final Z3 z3;
+    /** Whether a structure that the first search finds will do, as nobody is shown it. */
+    private final boolean takesAny;
 
     FiniteSolver(Z3 z3) {
+        this(z3, false);
+    }
+
+    private FiniteSolver(Z3 z3, boolean takesAny) {
         this.z3 = z3;
+        this.takesAny = takesAny;
+    }
+
+    /** A solver whose structures may come from the first search of {@link #refuteLikelyValid}, which is much cheaper. */
+    FiniteSolver takingAnyStructure() {
+        return new FiniteSolver(z3, true);
     }
 
     /** A structure of n processes in which the hypotheses hold and the goal does not. */
@@ -74,8 +87,8 @@ final class FiniteSolver {
 
     /**
      * The same where none is expected. A first search leaves out Z3's preprocessing, which costs more than it saves
-     * here, and most structures that differ only in the names of processes. A structure always comes from the usual
-     * search.
+     * here, and most structures that differ only in the names of processes. A structure comes from the usual search,
+     * unless {@linkplain #takingAnyStructure any will do}.
      */
     SearchResult refuteLikelyValid(Sequent sequent, int n, long units) {
         return refuteLikelyValid(sequent, n, units, units);
@@ -95,6 +108,9 @@ final class FiniteSolver {
             return refute(sequent, n, units);
         }
         SearchResult result = quick.result();
+        if (result instanceof SearchResult.Found && standIns.isEmpty()) {
+            return result;
+        }
         if (!quick.isComplete()) {
             return refute(sequent, n, isHard(result, units) ? ifHard : units).after(result.effort());
         }
@@ -148,6 +164,10 @@ final class FiniteSolver {
                 grounding.constraints().forEach(constraint -> Z3.add(solver, constraint));
             }
             Params params = context.mkParams();
+            if (isQuick) {
+                // tracking which atoms matter only helps theories and quantifiers, and takes most of the time here
+                params.add("relevancy", 0);
+            }
             Check check = z3.check(context, solver, params, units);
             Reference.reachabilityFence(grounding);
             return switch (check.verdict()) {
@@ -159,7 +179,7 @@ final class FiniteSolver {
                             true);
                 case UNKNOWN -> new Searched(new SearchResult.GaveUp(check.reason(), check.effort()));
                 case SATISFIABLE -> {
-                    if (isQuick) {
+                    if (isQuick && !(takesAny && hasUsualModel(context, solver, grounding, units))) {
                         yield new Searched(new SearchResult.GaveUp("there may be a structure", check.effort()));
                     }
                     Structure plain = decoded(domains, wanted, grounding, solver.getModel());
@@ -169,6 +189,13 @@ final class FiniteSolver {
                 }
             };
         });
+    }
+
+    /** Whether the solver of a symmetric search, which has a model, has one with the fixed processes too. */
+    private boolean hasUsualModel(Context context, Solver solver, Grounding grounding, long units) {
+        BoolExpr[] fixings = grounding.fixings().toArray(BoolExpr[]::new);
+        return fixings.length == 0
+                || z3.check(context, solver, context.mkParams(), units, fixings).verdict() == Check.Verdict.SATISFIABLE;
     }
 
     static Structure decoded(Structure domains, List<Term> formulas, Grounding grounding, Model model) {

@@ -71,6 +71,9 @@ final class Grounding {
     private final Map<Instance, Denotation> done = new HashMap<>();
     private final Map<Cell, Denotation> cells = new LinkedHashMap<>();
     private final List<BoolExpr> constraints = new ArrayList<>();
+    /** That each cell which the symmetry has left open has its fixed value. */
+    private final List<BoolExpr> fixings = new ArrayList<>();
+
     private int opened;
 
     /**
@@ -169,6 +172,11 @@ final class Grounding {
         List<BoolExpr> all = List.copyOf(constraints);
         constraints.clear();
         return all;
+    }
+
+    /** What makes a structure of the symmetric propositions one of the usual propositions too. */
+    List<BoolExpr> fixings() {
+        return List.copyOf(fixings);
     }
 
     /** All functions at all arguments that came up. */
@@ -362,6 +370,9 @@ final class Grounding {
             Value value = pinned.getOrDefault(cell.function(), given(cell));
             boolean isOpen = value == null || isSymmetric && value instanceof Value.Process;
             known = isOpen ? unknown(cell) : constant(value);
+            if (known instanceof Choice choice && isOpen && value instanceof Value.Process process) {
+                fixings.add(choice.isProcess().get(process.index()));
+            }
             cells.put(cell, known);
         }
         return known;

@@ -109,10 +109,29 @@ public final class Prover {
     public List<SmallGroups> searched(List<Sequent> alike, int least) {
         List<SmallGroups> all =
                 alike.stream().map(each -> new SmallGroups(each, least)).toList();
-        for (int n = least; n <= Math.max(settings.nCheck(), nearest(least)); n++) {
+        for (int n = least; n <= largestChecked(least); n++) {
             search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n);
         }
         return all;
+    }
+
+    /**
+     * The same for one sequent whose counterexample is not shown, so that the cheapest will do.
+     *
+     * @hidden
+     */
+    @Internal
+    public SmallGroups screened(Sequent sequent, int least) {
+        SmallGroups small = new SmallGroups(sequent, least);
+        FiniteSolver solver = finite.takingAnyStructure();
+        for (int n = least; n <= largestChecked(least) && small.refuted().isEmpty(); n++) {
+            searchAlone(solver, small, n, settings.finite().perCheck());
+        }
+        return small;
+    }
+
+    private int largestChecked(int least) {
+        return Math.max(settings.nCheck(), nearest(least));
     }
 
     /**
@@ -153,7 +172,11 @@ public final class Prover {
     }
 
     private void searchAlone(SmallGroups small, int n, long units) {
-        SearchResult search = finite.refuteLikelyValid(small.sequent(), n, units, brief());
+        searchAlone(finite, small, n, units);
+    }
+
+    private void searchAlone(FiniteSolver solver, SmallGroups small, int n, long units) {
+        SearchResult search = solver.refuteLikelyValid(small.sequent(), n, units, brief());
         small.spend(search.effort());
         small.found(n, search);
     }

@@ -147,6 +147,11 @@ class SessionTest {
             assertThat(found)
                     .as(obligation.name())
                     .isEqualTo(alone.isPresent() ? Optional.of(alone.getAsInt()) : Optional.empty());
+            assertThat(prover.screened(obligation.alternatives().get(0), 1)
+                            .refuted()
+                            .map(Outcome.Refuted::n))
+                    .as("the cheapest counterexample to " + obligation.name())
+                    .isEqualTo(found);
             refuted += alone.isPresent() ? 1 : 0;
         }
         assertThat(refuted).isBetween(2, obligations.size() - 2);
