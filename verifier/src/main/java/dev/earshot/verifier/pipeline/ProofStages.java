@@ -127,13 +127,19 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** Looks for runs against the claims that small groups put in doubt, and tries the proofs that are still of use. */
     private ObligationDecisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
         refutation.showIfOfGoal(runs.minimised());
-        Map<ProofObligation, Integer> refuted = prover.refuted();
-        if (mayInfer() && refuted.keySet().stream().anyMatch(ProofObligation::restsOnInvariants)) {
-            runs.expectInference();
+        if (mayInfer() && (runs.hasRefutedGoal() || prover.refutesAny(ProofObligation::restsOnInvariants))) {
+            // a run makes most counterexamples to induction needless, and costs less than finding them all
+            runs.expectInference(context.obligations, prover.refuted(this::isOfTermination));
+            refutation.showIfOfGoal(runs.minimised());
         }
-        runs.afterBoundedCheck(context.obligations, refuted, prover::remainder);
+        runs.afterBoundedCheck(context.obligations, prover.refuted(runs.broken().keySet()), prover::remainder);
         refutation.showIfOfGoal(runs.minimised());
         return prover.decide(runs.broken().keySet());
+    }
+
+    private boolean isOfTermination(ProofObligation obligation) {
+        return context.system.terminations().stream()
+                .anyMatch(chain -> chain.name().equals(obligation.claim()));
     }
 
     /** Searches the invariants that the specification lacks, and decides all obligations again with them. */

@@ -28,6 +28,7 @@ import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.store.KeptText;
 import dev.earshot.verifier.store.TaskResultCache;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundRelation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -138,6 +140,23 @@ public final class ObligationProver {
         return boundedCheck.refuted(any -> true);
     }
 
+    /** The same for the wanted obligations. */
+    public Map<ProofObligation, Integer> refuted(Predicate<ProofObligation> wanted) {
+        Map<ProofObligation, Integer> refuted = boundedCheck.refuted(wanted);
+        refuted.keySet().removeIf(wanted.negate());
+        return refuted;
+    }
+
+    /** The same for the obligations that {@link #decide} searches beside these refuted claims. */
+    public Map<ProofObligation, Integer> refuted(Set<String> broken) {
+        return refuted(each -> refutedGoal(broken).isEmpty() || !isOfBroken(each, broken));
+    }
+
+    /** Whether a wanted obligation has a counterexample. That is often known without a further search. */
+    public boolean refutesAny(Predicate<ProofObligation> wanted) {
+        return boundedCheck.refutesAny(wanted);
+    }
+
     /** The claims that are proved without those that fail. */
     public Set<String> remainder(Set<String> failing) {
         return options.quick() ? Set.of() : remainder.claims(failing);
@@ -156,7 +175,7 @@ public final class ObligationProver {
         if (!boundedCheck.passes(fresh::contains)) {
             return Optional.empty();
         }
-        Map<ProofObligation, ObligationDecision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
+        Map<ProofObligation, ObligationDecision> decided = decide(Patience.WHOLE, Set.of(), whenQueued);
         if (decided.values().stream().allMatch(ObligationDecision::isProved)) {
             ifProved.accept(new ObligationDecisions(decided));
         }
@@ -176,18 +195,33 @@ public final class ObligationProver {
 
     /** Decides the obligations, and passes over those that these refuted claims make needless. */
     public ObligationDecisions decide(Set<String> broken) {
-        Map<ProofObligation, Integer> refuted = refuted();
+        Map<ProofObligation, Integer> refuted = refuted(broken);
         boolean isShaken = obligations.stream()
                 .filter(ProofObligation::isFoundation)
                 .anyMatch(each -> broken.contains(each.claim()) || refuted.containsKey(each));
-        return new ObligationDecisions(
-                decide(isShaken ? Patience.LITTLE : Patience.WHOLE, each -> needless(each, broken), () -> {}));
+        return new ObligationDecisions(decide(isShaken ? Patience.LITTLE : Patience.WHOLE, broken, () -> {}));
+    }
+
+    /**
+     * A property or step that a run breaks, if that run takes the place of inference. Counterexamples to induction then
+     * only show the invariants that are lacking, and the report drops them.
+     */
+    private Optional<String> refutedGoal(Set<String> broken) {
+        return session.model().claims().stream()
+                .filter(claim -> infers && !claim.isInvariant() && !claim.isLemma())
+                .map(GuidedClaim::name)
+                .filter(broken::contains)
+                .findFirst();
+    }
+
+    /** Where code throws in one place, it may be right in all others. */
+    private static boolean isOfBroken(ProofObligation obligation, Set<String> broken) {
+        return broken.contains(obligation.claim()) && !obligation.claim().equals(Obligations.DEFINEDNESS);
     }
 
     /** Why a proof of the obligation would say nothing; empty if it would be useful. */
     private Optional<String> needless(ProofObligation obligation, Set<String> broken) {
-        // where code throws in one place, it may be right in all others
-        if (broken.contains(obligation.claim()) && !obligation.claim().equals(Obligations.DEFINEDNESS)) {
+        if (isOfBroken(obligation, broken)) {
             return Optional.of("no proof was attempted, since a run breaks \"" + obligation.claim() + "\"");
         }
         return session.model().claims().stream()
@@ -198,7 +232,7 @@ public final class ObligationProver {
     }
 
     private Map<ProofObligation, ObligationDecision> decide(
-            Patience patience, Function<ProofObligation, Optional<String>> needless, Runnable whenQueued) {
+            Patience patience, Set<String> broken, Runnable whenQueued) {
         List<Future<Map<ProofObligation, ObligationDecision>>> tasks = new ArrayList<>();
         List<Future<Map<ProofObligation, ObligationDecision>>> foundations = new ArrayList<>();
         obligations.stream()
@@ -210,8 +244,8 @@ public final class ObligationProver {
                         .thenComparingInt(sharing -> -sharing.size()))
                 .forEach(sharing -> {
                     LongAttemptBudget budget = new LongAttemptBudget(foundations);
-                    Future<Map<ProofObligation, ObligationDecision>> task = scheduler.first(
-                            budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, needless));
+                    Future<Map<ProofObligation, ObligationDecision>> task =
+                            scheduler.first(budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, broken));
                     tasks.add(task);
                     if (isFoundation(sharing)) {
                         foundations.add(task);
@@ -235,14 +269,11 @@ public final class ObligationProver {
 
     /** Decides obligations that share a budget. One that stays open has used it up: the claim cannot be proved. */
     private Map<ProofObligation, ObligationDecision> inTurn(
-            List<ProofObligation> sharing,
-            Patience patience,
-            LongAttemptBudget budget,
-            Function<ProofObligation, Optional<String>> needless) {
+            List<ProofObligation> sharing, Patience patience, LongAttemptBudget budget, Set<String> broken) {
         Map<ProofObligation, ObligationDecision> decided = new HashMap<>();
         Patience left = patience;
         for (ProofObligation obligation : sharing) {
-            ObligationDecision decision = decide(obligation, left, budget, needless.apply(obligation));
+            ObligationDecision decision = decide(obligation, left, budget, broken);
             if (decision.report().verdict() instanceof Verdict.Unknown unknown
                     && !unknown.leaf().isEmpty()) {
                 left = Patience.GLANCE;
@@ -256,15 +287,17 @@ public final class ObligationProver {
     }
 
     private ObligationDecision decide(
-            ProofObligation obligation, Patience patience, LongAttemptBudget budget, Optional<String> needless) {
+            ProofObligation obligation, Patience patience, LongAttemptBudget budget, Set<String> broken) {
         long start = System.nanoTime() - boundedCheck.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
             return new ObligationDecision(
                     report, Optional.empty(), Optional.empty(), false, InSmallGroups.NOT_APPLICABLE);
         }
+        Optional<String> needless = needless(obligation, broken);
         if (needless.isPresent()) {
-            return passOver(obligation, needless.get(), true, start);
+            return besideRefutedGoal(obligation, broken, start)
+                    .orElseGet(() -> passOver(obligation, needless.get(), true, start));
         }
         Patience asStored = options.quick() ? Patience.WHOLE : patience;
         Optional<ObligationDecision> known =
@@ -285,7 +318,43 @@ public final class ObligationProver {
         }
         return options.quick()
                 ? passOver(obligation, "a quick check only searches for counterexamples", false, start)
-                : prove(obligation, patience, budget, start);
+                : besideRefutedGoal(obligation, broken, start)
+                        .orElseGet(() -> prove(obligation, patience, budget, start));
+    }
+
+    /**
+     * Spares the costly counterexamples of whole phases once a goal is refuted: none is searched for a broken claim, and
+     * that of another claim is not executed. Empty for every other obligation.
+     */
+    private Optional<ObligationDecision> besideRefutedGoal(ProofObligation obligation, Set<String> broken, long start) {
+        Optional<String> goal = refutedGoal(broken).filter(any -> !options.quick());
+        Optional<ComposedObligation> composed = goal.flatMap(any -> boundedCheck.composed(obligation));
+        if (composed.isEmpty()) {
+            return Optional.empty();
+        }
+        if (isOfBroken(obligation, broken)) {
+            Verdict verdict = unknown(needless(obligation, broken).orElseThrow());
+            return Optional.of(new ObligationDecision(
+                    report(obligation, verdict, 0, start, false),
+                    Optional.empty(),
+                    Optional.empty(),
+                    true,
+                    InSmallGroups.NOT_APPLICABLE));
+        }
+        return boundedCheck
+                .small(composed.get().composed())
+                .flatMap(SmallGroups::refuted)
+                .map(found -> {
+                    Verdict verdict = unknown("the solver's counterexample for n=" + found.n()
+                            + " was not executed, since a run breaks \"" + goal.orElseThrow() + "\"");
+                    return new ObligationDecision(
+                            report(obligation, verdict, found.effort(), start, false),
+                            Optional.empty(),
+                            Optional.of(found),
+                            false,
+                            InSmallGroups.REFUTED,
+                            composed);
+                });
     }
 
     private boolean grants(LongAttemptBudget budget, Form form) {

@@ -95,7 +95,20 @@ final class BlockQueries {
 
     /** A coordinator takes one of three blocks, and a fast quorum beside a classic one needs all three. */
     void besideCoordinator(QueryRunner engine) {
-        if (doubts.isInDoubt() && system.rounds().stream().anyMatch(round -> uses(round, Role.COORDINATOR))) {
+        if (doubts.isInDoubt()) {
+            askBesideCoordinator(engine);
+        }
+    }
+
+    /** Lies make the solver slow, so with liars sampling comes first. */
+    void besideCoordinatorWithoutLiars(QueryRunner engine) {
+        if (system.rounds().stream().allMatch(round -> round.arrival().isEmpty())) {
+            askBesideCoordinator(engine);
+        }
+    }
+
+    private void askBesideCoordinator(QueryRunner engine) {
+        if (system.rounds().stream().anyMatch(round -> uses(round, Role.COORDINATOR))) {
             ask(Question.BESIDE_COORDINATOR, doubts.open(claim -> claim.kind() == StatedClaim.Kind.PROPERTY), engine);
         }
     }
@@ -128,7 +141,13 @@ final class BlockQueries {
     }
 
     void fourPhasesIfScreened(QueryRunner engine) {
-        if (!doubts.screened().isEmpty() && !findings.isRefuted()) {
+        if (!doubts.screened().isEmpty()) {
+            fourPhases(engine);
+        }
+    }
+
+    void fourPhases(QueryRunner engine) {
+        if (!findings.isRefuted()) {
             askSingle(Question.FOUR_PHASES, doubts.open(any -> true), engine);
         }
     }

@@ -95,6 +95,14 @@ final class OpenClaims {
                 .anyMatch(origin -> origin == OperationOrigin.STATE_CLAIM || origin == OperationOrigin.STEP_CLAIM);
     }
 
+    /** Whether a run breaks a property or a step, so that the algorithm is wrong. */
+    boolean isGoalRefuted() {
+        return !named(claim -> !claim.isInvariant()
+                        && !claim.isLemma()
+                        && findings.broken().containsKey(claim.name()))
+                .isEmpty();
+    }
+
     boolean isSettled() {
         return settled.isPresent();
     }
@@ -104,6 +112,11 @@ final class OpenClaims {
         Set<String> all = new HashSet<>(failing);
         all.addAll(findings.broken().keySet());
         settled = Optional.of(remainder.apply(all));
+    }
+
+    /** Leaves all claims open that no run breaks, whichever fail. */
+    void leaveUnsettled() {
+        settled = Optional.of(Set.of());
     }
 
     boolean isOpen(String claim) {

@@ -32,6 +32,8 @@ record RunSearchPlanEntry(
         FIRST,
         /** A proof resists, and small groups have no counterexample to it. */
         RESISTING,
+        /** The first counterexample to induction calls for inference. The other obligations are not screened yet. */
+        NOT_INDUCTIVE,
         /** Small groups have counterexamples to obligations, or a run has cancelled the first proofs. */
         SCREENED,
         /** Obligations are open after their proofs. */
@@ -61,6 +63,14 @@ record RunSearchPlanEntry(
             new RunSearchPlanEntry(Stage.FIRST, EXPLICIT, MINIMAL, RunSearchQueries::firstPhases),
             new RunSearchPlanEntry(Stage.RESISTING, THREE_BLOCKS, MINIMAL, among(BlockQueries::first)),
             new RunSearchPlanEntry(Stage.RESISTING, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessRefuted),
+            new RunSearchPlanEntry(Stage.NOT_INDUCTIVE, EXPLICIT, MINIMAL, RunSearchQueries::stalledTerminations),
+            new RunSearchPlanEntry(Stage.NOT_INDUCTIVE, THREE_BLOCKS, MINIMAL, among(BlockQueries::first)),
+            new RunSearchPlanEntry(Stage.NOT_INDUCTIVE, SINGLE_PROCESSES, MINIMAL, among(BlockQueries::fourPhases)),
+            new RunSearchPlanEntry(
+                    Stage.NOT_INDUCTIVE,
+                    COORDINATOR_AND_THREE_BLOCKS,
+                    MINIMAL,
+                    among(BlockQueries::besideCoordinatorWithoutLiars)),
             new RunSearchPlanEntry(Stage.SCREENED, SAMPLING, ANY, RunSearchQueries::briefSampleUnlessPostponed),
             new RunSearchPlanEntry(Stage.SCREENED, EXPLICIT, MINIMAL, RunSearchQueries::stalledTerminations),
             new RunSearchPlanEntry(Stage.SCREENED, EXPLICIT, MINIMAL, RunSearchQueries::screenedClaims),

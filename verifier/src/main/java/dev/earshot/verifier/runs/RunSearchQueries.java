@@ -64,7 +64,9 @@ final class RunSearchQueries {
     /** Whether the deep explorations wait for inference, which mostly makes them needless. */
     private boolean isPostponed;
 
+    private boolean expectsInference;
     private boolean isAfterInference;
+    private boolean hasSearchedStalls;
 
     private Coverage explored = Coverage.NONE;
     private final Map<Stage, Coverage> sampled = new EnumMap<>(Stage.class);
@@ -88,6 +90,7 @@ final class RunSearchQueries {
 
     /** Leaves sampling and the deep explorations to later stages, if the blocks are searched and no run breaks a claim. */
     void postpone() {
+        expectsInference = true;
         isPostponed = affordsSampling() && !findings.isRefuted();
     }
 
@@ -134,7 +137,11 @@ final class RunSearchQueries {
     }
 
     void stalledTerminations(QueryRunner engine) {
-        for (GoodRoundChain chain : findings.isRefuted() ? List.<GoodRoundChain>of() : system.terminations()) {
+        if (findings.isRefuted() || hasSearchedStalls) {
+            return;
+        }
+        hasSearchedStalls = true;
+        for (GoodRoundChain chain : system.terminations()) {
             doubts.suspect(each -> each.claim().equals(chain.name()))
                     .ifPresent(n -> engine.search(new RunSearchQuery(
                             Goal.STALL,
@@ -151,7 +158,7 @@ final class RunSearchQueries {
             return;
         }
         if (doubts.isShaken()) {
-            doubts.settle(doubts.screened());
+            settle(doubts.screened());
             exploreDeeply(doubts.open(any -> true), engine);
         } else {
             exploreDeeply(among(doubts.screened()), engine);
@@ -173,8 +180,22 @@ final class RunSearchQueries {
                 return;
             }
         }
-        doubts.settle(failing);
+        settle(failing);
         exploreDeeply(doubts.open(any -> true), engine);
+    }
+
+    /** Proving which claims are true all the same costs more than the few states that a wrong algorithm gets. */
+    private void settle(Set<String> failing) {
+        if (waitsForMending()) {
+            doubts.leaveUnsettled();
+        } else {
+            doubts.settle(failing);
+        }
+    }
+
+    /** Whether a run against a goal has taken the place of inference, so that the open claims are not examined. */
+    private boolean waitsForMending() {
+        return expectsInference && doubts.isGoalRefuted();
     }
 
     void postponed(QueryRunner engine) {
@@ -189,12 +210,15 @@ final class RunSearchQueries {
     void briefSampleIfInDoubt(QueryRunner engine) {
         boolean hasLiars =
                 system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
-        if (doubts.isInDoubt() && (!isPostponed || (hasLiars && !findings.isRefuted()))) {
+        if (doubts.isInDoubt() && !waitsForMending() && (!isPostponed || (hasLiars && !findings.isRefuted()))) {
             sample(Stage.BRIEF, engine);
         }
     }
 
     void openClaims(QueryRunner engine) {
+        if (waitsForMending()) {
+            return;
+        }
         Set<String> open = doubts.open(claim -> floor(claim).isPresent());
         system.claims().stream()
                 .filter(claim -> open.contains(claim.name()))

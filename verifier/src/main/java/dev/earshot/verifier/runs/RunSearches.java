@@ -107,9 +107,21 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         return queries.entered();
     }
 
-    /** Inference follows the proofs, so sampling and the deep explorations wait for it. */
-    public void expectInference() {
+    /** Whether a run breaks a property or a step. */
+    public boolean hasRefutedGoal() {
+        return doubts.isGoalRefuted();
+    }
+
+    /**
+     * Inference follows the proofs, unless a run is found. The cheap searches for one are made now, and sampling and the
+     * deep explorations wait for inference.
+     *
+     * @param stalling by obligation of a termination, the fewest processes in a counterexample to it
+     */
+    public void expectInference(List<ProofObligation> obligations, Map<ProofObligation, Integer> stalling) {
+        doubts.afterScreening(obligations, stalling, failing -> Set.of());
         queries.postpone();
+        run(Stage.NOT_INDUCTIVE, () -> false);
     }
 
     /** Inference has taken its time, so {@link #last} gets smaller budgets. */

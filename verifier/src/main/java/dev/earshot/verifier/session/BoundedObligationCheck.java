@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -46,6 +47,9 @@ public final class BoundedObligationCheck {
     private final Memo<Sequent, SmallGroups> searchedAlone;
     private final Map<ProofObligation, Glance> glances = new ConcurrentHashMap<>();
 
+    /** The obligations that {@link #passes} has seen refuted; which these are depends on timing. */
+    private final Set<ProofObligation> seenRefuted = ConcurrentHashMap.newKeySet();
+
     private record Glance(ProofSearch.Goal goal, long nanos) {}
 
     /**
@@ -69,8 +73,8 @@ public final class BoundedObligationCheck {
             }
         }
         this.searched = new Memo<>(premises -> prover.searched(sequents(premises), least));
-        this.searchedAlone =
-                new Memo<>(sequent -> prover.searched(List.of(sequent), least).get(0));
+        // the counterexample that is shown of a composed obligation is searched anew, with all fields
+        this.searchedAlone = new Memo<>(sequent -> prover.screened(sequent, least));
     }
 
     private static Sequent sequent(ProofObligation obligation) {
@@ -172,10 +176,19 @@ public final class BoundedObligationCheck {
 
     /** Whether it has a counterexample, or one of its group has that cannot be composed. */
     private boolean isRefuted(ProofObligation obligation, List<ProofObligation> group) {
-        return group.stream()
-                        .anyMatch(each -> counterexample(each).isPresent()
-                                && composed.of(each).isEmpty())
-                || finalCounterexample(obligation).isPresent();
+        Optional<ProofObligation> refuted = group.stream()
+                .filter(each ->
+                        counterexample(each).isPresent() && composed.of(each).isEmpty())
+                .findFirst()
+                .or(() -> finalCounterexample(obligation).map(any -> obligation));
+        refuted.ifPresent(seenRefuted::add);
+        return refuted.isPresent();
+    }
+
+    /** Whether {@link #refuted} has a wanted obligation. Nothing is searched if one is known. */
+    public boolean refutesAny(Predicate<ProofObligation> wanted) {
+        return seenRefuted.stream().anyMatch(wanted)
+                || refuted(wanted).keySet().stream().anyMatch(wanted);
     }
 
     private boolean glance(ProofObligation obligation) {

@@ -172,6 +172,32 @@ class BesideRefutationTest {
 
     @Tag("medium")
     @Test
+    void a_phase_is_searched_for_a_counterexample_to_a_refuted_property_only_without_inference() {
+        Protocol<Bystander> protocol =
+                Protocol.of(() -> new Bystander(false), spec -> spec.property("agreement", Consensus.agreement()));
+
+        Report inferring = verifier(ProofStore.none()).verify(protocol);
+        Report stated = verifier(ProofStore.none()).inferring(false).verify(protocol);
+
+        assertThat(ofObligation(inferring, "at the start of Tell: agreement"))
+                .isInstanceOfSatisfying(
+                        Verdict.Unknown.class,
+                        unknown -> assertThat(unknown.why())
+                                .isEqualTo("no proof was attempted, since a run breaks \"agreement\""));
+        assertThat(ofObligation(stated, "at the start of Tell: agreement")).isInstanceOf(Verdict.NotInductive.class);
+    }
+
+    private static Verdict ofObligation(Report report, String name) {
+        return report.claims().stream()
+                .flatMap(claim -> claim.obligations().stream())
+                .filter(obligation -> obligation.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
+    }
+
+    @Tag("medium")
+    @Test
     void an_exception_that_a_run_throws_is_still_shown() {
         Report report = verified(true, CONSENSUS);
 
