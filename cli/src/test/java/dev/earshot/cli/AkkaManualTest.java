@@ -19,9 +19,11 @@ import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.typed.MemberBehavior;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
+import dev.earshot.runtime.typed.MemberBehavior.Read;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -87,6 +89,13 @@ class AkkaManualTest {
                 .isEqualTo(new Decision<>(0, 1, "tea"))
                 .isEqualTo(seen.join());
         assertThat(ended).isNotDone();
+
+        // region read
+        CompletionStage<Optional<Decision<String>>> known =
+                AskPattern.askWithStatus(member, replyTo -> new Read<>(1, replyTo), timeout, system.scheduler());
+        // endregion
+
+        assertThat(known.toCompletableFuture().join()).contains(new Decision<>(0, 1, "tea"));
     }
 
     // region test

@@ -1,6 +1,7 @@
 package dev.earshot.cli.deploy;
 
 import dev.earshot.cli.console.Words;
+import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.Persisted;
 import dev.earshot.runtime.journal.JournalReport;
@@ -8,6 +9,7 @@ import dev.earshot.runtime.journal.JournalReport.Contents;
 import dev.earshot.runtime.journal.JournalReport.Verdict;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.wire.AdmissionState;
+import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.specs.lockstep.StateFields;
 import java.nio.file.Path;
@@ -136,7 +138,9 @@ final class JournalView {
     private void incarnations(int self, AdmissionState state) {
         long floor = state.barred().frontier();
         line("incarnation", hex(state.incarnation()) + ", floor " + floor);
-        if (!state.barred().equals(InstanceSet.upTo(floor))) {
+        if (report.bar().length > 0) {
+            barred(report.bar());
+        } else if (!state.barred().equals(InstanceSet.upTo(floor))) {
             line("barred", "instances " + state.barred());
         }
         data.put("incarnation", hex(state.incarnation()));
@@ -148,6 +152,20 @@ final class JournalView {
             }
         }
         data.put("peers", peers);
+    }
+
+    private void barred(byte[] stored) {
+        InstanceBar bar;
+        try {
+            bar = InstanceBar.read(new ByteReader(stored), Integer.MAX_VALUE);
+        } catch (MalformedException e) {
+            line("barred", "cannot be read: " + e.getMessage());
+            return;
+        }
+        if (bar.everywhere().runs() > 0) {
+            line("barred", "instances " + bar.everywhere());
+        }
+        bar.groups().forEach(group -> line("barred", "instances " + bar.of(group) + " of group " + group));
     }
 
     private Object peer(String name, AdmissionState.Peer peer) {

@@ -69,6 +69,7 @@ public final class StatusCommand extends Question {
         int up = 0;
         int unheard = 0;
         boolean barred = false;
+        boolean learning = false;
         for (int p = 0; p < contacts.size(); p++) {
             Contact contact = contacts.get(p);
             String state = contact.status()
@@ -95,6 +96,11 @@ public final class StatusCommand extends Question {
                 if (contact.status().get().isDiskHung()) {
                     remarks.append("p" + p + " waits for its disk, and sends nothing until that answers\n");
                 }
+                if (contact.status().get().isLearning()) {
+                    learning = true;
+                    remarks.append("p" + p + " is learning the results from before it lost its journal;"
+                            + " do not replace another disk yet\n");
+                }
                 long floor = contact.status().get().floor();
                 if (floor > Wire.LAST_INSTANCE - InstanceSet.ROOM) {
                     barred = true;
@@ -119,7 +125,7 @@ public final class StatusCommand extends Question {
         summary.put("up", up);
         summary.put("unheard", unheard);
         return new Answer(
-                up == contacts.size() && unheard == 0 && !barred ? Exit.HOLDS : Exit.UNDECIDED,
+                up == contacts.size() && unheard == 0 && !barred && !learning ? Exit.HOLDS : Exit.UNDECIDED,
                 Table.of(rows) + remarks,
                 all,
                 summary);
@@ -162,6 +168,7 @@ public final class StatusCommand extends Question {
     private static void put(MemberStatus it, Map<String, Object> data) {
         data.put("instance", it.highest());
         data.put("floor", it.floor());
+        data.put("learning", it.isLearning());
         data.put("undecided", it.undecided());
         data.put("round", it.round() < 0 ? null : it.round() + 1);
         data.put("live", it.live());

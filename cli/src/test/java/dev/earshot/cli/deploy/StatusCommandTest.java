@@ -53,9 +53,9 @@ class StatusCommandTest {
 
         assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
         assertThat(answer.text())
-                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 3\n")
+                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 4\n")
                 .contains("\nnote: compared with p0, p1 has other class files");
-        assertThat(answer.data().toString()).contains("release=9.9, wire=3", "release=null, wire=1");
+        assertThat(answer.data().toString()).contains("release=9.9, wire=4", "release=null, wire=1");
     }
 
     @Test
@@ -111,6 +111,18 @@ class StatusCommandTest {
         assertThat(answer.text())
                 .containsPattern("p1 +hung")
                 .endsWith("\np1 waits for its disk, and sends nothing until that answers\n");
+    }
+
+    @Test
+    void a_member_that_is_learning_is_up_and_holds_the_next_disk_back() {
+        Answer answer = status(up(0, 10), p1With(MemberCondition.LEARNING));
+
+        assertThat(answer.exit()).isEqualTo(Exit.UNDECIDED);
+        assertThat(answer.summary()).hasToString("{members=2, up=2, unheard=0}");
+        assertThat(answer.data().toString()).contains("learning=false", "learning=true");
+        assertThat(answer.text())
+                .endsWith("\np1 is learning the results from before it lost its journal;"
+                        + " do not replace another disk yet\n");
     }
 
     @Test

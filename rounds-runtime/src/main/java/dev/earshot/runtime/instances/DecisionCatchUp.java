@@ -9,15 +9,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Learns the results that a member has missed in group 0, and finds the instances that its peers have lost. Questions
+ * Learns the results that a member has missed in one group, and finds the instances that its peers have lost. Questions
  * and answers follow from the journals alone, so no restart or lost frame hides an instance.
  *
  * <p>A member has instances 1 to 10, and asks about all others. Its peers have decided up to 100, and retain the last
  * 64 results. It learns 37 to 100, and its {@link InstanceHistory} has 11 to 36 as lost.
+ *
+ * <p>A new incarnation asks in the same way, also about the instances from which it is barred. It is learning until all
+ * peers have answered that they hold none of those that it lacks.
  */
 public final class DecisionCatchUp {
     private static final long SECOND = 1_000_000_000;
@@ -27,16 +31,8 @@ public final class DecisionCatchUp {
     private static final int MOST_ANSWERED_RUNS = 4096;
     private static final int MOST_UNASKED_RUNS = 2048;
 
-    /** The rest of the member. */
-    public interface Host {
-        /** The version of the wire with the peer; 0 until they have met. */
-        int wire(int peer);
-
-        /** Returns false if no frame can hold the part. */
-        boolean send(int to, CatchUpMessage part);
-
-        void learn(int from, long instance, Object result);
-    }
+    /** Learning ends after so many answers of all peers without a change, since an instance may never be decided. */
+    private static final int MOST_FRUITLESS = 30;
 
     private record Received(int from, CatchUpMessage part) {}
 
@@ -45,7 +41,8 @@ public final class DecisionCatchUp {
     private final boolean needsMajority;
     private final InstanceHistory history;
     private final OpenInstances<?> undecided;
-    private final Host host;
+    private final PeerPort host;
+    private final int sinceWire;
     private final List<Received> received = new ArrayList<>();
     private final Map<Integer, CatchUpMessage.Answer> answers = new TreeMap<>();
 
@@ -63,6 +60,11 @@ public final class DecisionCatchUp {
     private int runsAsked;
     private int learned;
 
+    /** The barred instances that peers held at their last answers, and how often in a row they have said so. */
+    private InstanceSet awaited = InstanceSet.exact();
+
+    private int fruitless;
+
     /**
      * @param tells whether the result of one process stands for all
      * @param needsMajority false if each side of a partition may go on deciding
@@ -73,16 +75,17 @@ public final class DecisionCatchUp {
             boolean needsMajority,
             InstanceHistory history,
             OpenInstances<?> undecided,
-            Host host) {
+            PeerPort host) {
         this.peers = peers;
         this.tells = tells;
         this.needsMajority = needsMajority;
         this.history = history;
         this.undecided = undecided;
         this.host = host;
+        this.sinceWire = history.group == 0 ? CatchUpMessage.SINCE : CatchUpMessage.IN_GROUPS_SINCE;
     }
 
-    /** Until this is called, the member only answers. */
+    /** Until this is called, the member asks only while it is learning. */
     public void start() {
         asks = true;
     }
@@ -106,9 +109,9 @@ public final class DecisionCatchUp {
             } else if (it.part() instanceof CatchUpMessage.Result result && tells && result.value() != null) {
                 answering.put(it.from(), now);
                 waitingSince = answers.containsKey(it.from()) ? waitingSince : now;
-                if (!history.known.contains(result.instance(), result.instance())) {
+                if (!history.isKnown(result.instance())) {
                     learned++;
-                    host.learn(it.from(), result.instance(), result.value());
+                    host.learn(it.from(), new InstanceId(history.group, result.instance()), result.value());
                 }
             }
         }
@@ -129,8 +132,10 @@ public final class DecisionCatchUp {
         nextQuestion = now + SECOND;
         learned = 0;
         runsAsked = history.coarsen();
-        history.stalled = undecided(
-                it -> now - it.since > STALLED && history.machine.get().isDeserted(it.name.instance()));
+        history.stalled = undecided(it -> isStalled(it, now));
+        history.learning = history.learning
+                && unlearned().runs() > 0
+                && !peers.stream().allMatch(it -> host.isBefore(sinceWire, it.index()));
         if (!tells && now >= nextSample) {
             nextSample = now + STALLED;
             endedLongAgo = endedLately;
@@ -140,18 +145,37 @@ public final class DecisionCatchUp {
         // a question that overtakes an answer would queue the same results again
         answering.values().removeIf(since -> now - since >= SECOND);
         for (Pid peer : peers) {
-            if (asks
-                    && host.wire(peer.index()) >= CatchUpMessage.SINCE
+            if ((asks || history.learning)
+                    && host.wire(peer.index()) >= sinceWire
                     && answering.putIfAbsent(peer.index(), now) == null) {
-                host.send(peer.index(), new CatchUpMessage.Question(history.missing()));
+                send(peer.index(), new CatchUpMessage.Question(history.missing()));
             }
         }
+    }
+
+    private boolean send(int to, CatchUpMessage part) {
+        return host.send(to, history.group == 0 ? part : new CatchUpMessage.InGroup(history.group, part));
+    }
+
+    /** A new incarnation deserts all old instances at once, and the others may be about to decide them. */
+    private boolean isStalled(UndecidedInstance<?> it, long now) {
+        if (!history.machine.get().isDeserted(it.name.instance())) {
+            return false;
+        }
+        if (it.desertedSince.isEmpty()) {
+            it.desertedSince = OptionalLong.of(now);
+        }
+        return now - it.desertedSince.getAsLong() >= STALLED;
+    }
+
+    private InstanceSet unlearned() {
+        return history.barred.and(history.missing());
     }
 
     private InstanceSet undecided(Predicate<UndecidedInstance<?>> chosen) {
         InstanceSet set = InstanceSet.exact();
         undecided.values().stream()
-                .filter(it -> it.name.group() == 0 && chosen.test(it))
+                .filter(it -> it.name.group() == history.group && chosen.test(it))
                 .forEach(it -> set.add(it.name.instance(), it.name.instance()));
         return set;
     }
@@ -167,19 +191,17 @@ public final class DecisionCatchUp {
             long instance = result.getKey();
             if (ended.contains(instance, instance)) {
                 // a result among the undecided is not durable yet
-                boolean later = left-- <= 0 || undecided.get(new InstanceId(0, instance)) != null;
+                boolean later = left-- <= 0 || undecided.get(new InstanceId(history.group, instance)) != null;
                 if (tells
-                        ? later || host.send(to, new CatchUpMessage.Result(instance, result.getValue()))
+                        ? later || send(to, new CatchUpMessage.Result(instance, result.getValue()))
                         : awaitsLatecomer(instance)) {
                     held.add(instance, instance);
                 }
             }
         }
         InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
-        host.send(
-                to,
-                new CatchUpMessage.Answer(
-                        held.coarsen(MOST_ANSWERED_RUNS), forgotten, history.barred, machine.usedUpTo()));
+        InstanceSet barred = missing.and(history.barred).without(known).coarsen(MOST_ANSWERED_RUNS);
+        send(to, new CatchUpMessage.Answer(held.coarsen(MOST_ANSWERED_RUNS), forgotten, barred, machine.usedUpTo()));
     }
 
     /** An instance whose result cannot be told may linger for ever, so a peer gets a limited time to take part. */
@@ -189,19 +211,23 @@ public final class DecisionCatchUp {
 
     private boolean awaitsAnswer(PidSet suspected, long now) {
         return now - waitingSince < ANSWER_PATIENCE
-                && peers.stream()
-                        .filter(it -> !answers.containsKey(it.index()) && !suspected.contains(it))
-                        .anyMatch(it -> host.wire(it.index()) == 0 || host.wire(it.index()) >= CatchUpMessage.SINCE);
+                && peers.stream().anyMatch(it -> !suspected.contains(it) && owesAnswer(it));
     }
 
-    /** The instances from which some peers are barred who, with the silent ones, are enough to decide. */
+    private boolean owesAnswer(Pid peer) {
+        return !answers.containsKey(peer.index()) && !host.isBefore(sinceWire, peer.index());
+    }
+
+    /** The instances from which some members are barred who, with the silent ones, are enough to decide. */
     private InstanceSet barredAtQuorum() {
         int fewest = needsMajority ? Math.max(1, answers.size() - (peers.size() - 2) / 2) : 1;
         InstanceSet[] atMoreThan = new InstanceSet[fewest];
         Arrays.setAll(atMoreThan, count -> InstanceSet.exact());
-        for (CatchUpMessage.Answer answer : answers.values()) {
+        List<InstanceSet> bars = new ArrayList<>(List.of(unlearned()));
+        answers.values().forEach(answer -> bars.add(answer.barred()));
+        for (InstanceSet barred : bars) {
             for (int count = atMoreThan.length - 1; count >= 0; count--) {
-                atMoreThan[count].addAll(count == 0 ? answer.barred() : atMoreThan[count - 1].and(answer.barred()));
+                atMoreThan[count].addAll(count == 0 ? barred : atMoreThan[count - 1].and(barred));
             }
         }
         return atMoreThan[atMoreThan.length - 1];
@@ -231,7 +257,25 @@ public final class DecisionCatchUp {
             InstanceSet open = history.missing().without(unused);
             history.checked = Math.max(history.checked, open.runs() == 0 ? floor : Math.min(floor, open.first(0) - 1));
         }
+        if (history.learning) {
+            history.learning = goesOnLearning(unheld);
+        }
         history.revision++;
         answers.clear();
+    }
+
+    private boolean goesOnLearning(InstanceSet unheld) {
+        if (peers.stream().anyMatch(this::owesAnswer)) {
+            fruitless = 0;
+            return true;
+        }
+        InstanceSet held = unlearned().without(unheld);
+        fruitless = held.equals(awaited) ? fruitless + 1 : 0;
+        awaited = held;
+        return !isExhausted();
+    }
+
+    private boolean isExhausted() {
+        return awaited.runs() == 0 || fruitless >= MOST_FRUITLESS;
     }
 }

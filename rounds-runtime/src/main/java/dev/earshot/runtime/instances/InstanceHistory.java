@@ -1,11 +1,12 @@
 package dev.earshot.runtime.instances;
 
 import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
 import java.util.function.Supplier;
 
 /**
- * What a member knows of the instances of group 0. An instance is lost if it may have been decided, and the member has
+ * What a member knows of the instances of one group. An instance is lost if it may have been decided, and the member has
  * no result and expects none. In doubt a number counts as lost.
  */
 public final class InstanceHistory {
@@ -18,7 +19,14 @@ public final class InstanceHistory {
     /** The instances that have started here, were learned, or are lost at all peers. */
     final InstanceSet known = InstanceSet.exact();
 
+    /** It takes no part in these. They are missing like any others until it has learned their results. */
     final InstanceSet barred = InstanceSet.exact();
+
+    /** The instances that have started here, were learned, are barred, or were named in a message. */
+    final InstanceSet heard = InstanceSet.exact();
+
+    /** Whether a peer may still be able to tell the result of a barred instance. */
+    boolean learning;
 
     /** Lost at the peers that have answered last. */
     InstanceSet doubted = InstanceSet.exact();
@@ -26,14 +34,16 @@ public final class InstanceHistory {
     /** Undecided here, and long since left by a peer. */
     InstanceSet stalled = InstanceSet.exact();
 
-    /** No unknown instance up to this one was or will be decided, unless it is barred. */
+    /** No unknown instance up to this one was or will be decided. */
     long checked;
 
     long revision;
+    final int group;
     final Supplier<MemberMachine<?>> machine;
     private final int retained;
 
-    public InstanceHistory(Supplier<MemberMachine<?>> machine, int retained) {
+    InstanceHistory(int group, Supplier<MemberMachine<?>> machine, int retained) {
+        this.group = group;
         this.machine = machine;
         this.retained = retained;
     }
@@ -44,14 +54,47 @@ public final class InstanceHistory {
                 .runs();
     }
 
-    public void started(int group, long first, long last) {
-        if (group == 0) {
-            known.add(first, last);
+    void started(long first, long last) {
+        known.add(first, last);
+        // in a group that asks, each question bounds them earlier
+        if (known.runs() > 2 * MOST_RUNS + retained) {
+            known.coarsen(MOST_RUNS + retained);
+        }
+        heardOf(first, last);
+    }
+
+    void heardOf(long first, long last) {
+        heard.add(first, last);
+        if (heard.runs() > InstanceBar.MOST_RUNS) {
+            // many gaps close at once, since each time all runs move
+            heard.coarsen(InstanceBar.MOST_RUNS / 4 * 3);
         }
     }
 
-    public void bar(InstanceSet instances) {
+    void bar(InstanceSet instances) {
         barred.addAll(instances);
+        for (int run = 0; run < instances.runs(); run++) {
+            heardOf(instances.first(run), instances.last(run));
+        }
+    }
+
+    /** The instances in which the member takes no part. The caller must not change them. */
+    public InstanceSet barred() {
+        return barred;
+    }
+
+    /** Whether the instance is barred, and its result was neither learned nor found to be lost. */
+    public boolean isUnlearned(long instance) {
+        return barred.contains(instance, instance) && !isKnown(instance);
+    }
+
+    boolean isKnown(long instance) {
+        return known.contains(instance, instance);
+    }
+
+    /** Whether a peer may still be able to tell the result of a barred instance. */
+    public boolean isLearning() {
+        return learning;
     }
 
     /** Changes when instances may have been lost without an outcome. */
@@ -61,17 +104,16 @@ public final class InstanceHistory {
 
     /** The numbers in which nothing was or will be decided. */
     public InstanceSet skipped() {
-        return InstanceSet.upTo(checked).without(known).without(barred);
+        return InstanceSet.upTo(checked).without(known);
     }
 
     InstanceSet missing() {
-        return InstanceSet.upTo(checked).complement().without(known).without(barred);
+        return InstanceSet.upTo(checked).complement().without(known);
     }
 
     /** Runs that cover the lost ones of these instances. Each run begins and ends with a lost instance. */
     public InstanceSet lostOf(InstanceSet instances) {
-        InstanceSet used =
-                instances.without(instances.without(known).without(barred).without(doubted));
+        InstanceSet used = instances.without(instances.without(known).without(doubted));
         InstanceSet lost = InstanceSet.exact();
         for (int run = 0; run < used.runs(); run++) {
             long low = used.first(run);

@@ -54,6 +54,19 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
         return undecided.size();
     }
 
+    /** Whether only the reserve has places. */
+    boolean isFull() {
+        return undecided.size() >= most;
+    }
+
+    /** Takes no further part in the instance, unless it has a result by now. Its outcome follows at the next flush. */
+    void abandon(UndecidedInstance<?> it) {
+        MemberMachine<P> machine = machines.apply(it.name.group());
+        if (it.equals(undecided.get(it.name)) && machine.result(it.name.instance()) == null) {
+            machine.abandon(it.name.instance());
+        }
+    }
+
     public void add(UndecidedInstance<P> it) {
         quotas.opened(it.origin, it.name.instance());
         undecided.put(it.name, it);

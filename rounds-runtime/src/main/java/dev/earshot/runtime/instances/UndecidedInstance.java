@@ -7,6 +7,7 @@ import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,12 @@ public final class UndecidedInstance<P extends RoundProcess<?, ?>> implements In
     /** The process from which the input came. */
     final int origin;
 
+    /** When it was first seen that a peer has left it. */
+    OptionalLong desertedSince = OptionalLong.empty();
+
+    /** When the peers were last asked whether they have joined it; at first, when it was opened. */
+    long lookedUp;
+
     private final Owner<P> owner;
 
     public UndecidedInstance(InstanceId name, @Nullable Object input, int origin, long since, Owner<P> owner) {
@@ -43,6 +50,7 @@ public final class UndecidedInstance<P extends RoundProcess<?, ?>> implements In
         this.input = input;
         this.origin = origin;
         this.since = since;
+        this.lookedUp = since;
         this.owner = owner;
     }
 

@@ -95,7 +95,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         ByteReader in = ByteReader.ofOwn(record);
         if (offset == 0) {
             stored = JournalHeader.read(in, header.identity());
-            header = header.after(stored);
+            header = (stored.hasBar() ? header.withBar() : header).after(stored);
         }
         state.read(stored, offset, in, codecs.decoder(stored.format()));
     }
@@ -178,6 +178,17 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     /** What the process keeps beside its instances; empty in a new journal. */
     public byte[] note() {
         return state.note.clone();
+    }
+
+    /** The instances in which the process takes no part; empty if the note implies them. */
+    public byte[] bar() {
+        return state.bar.clone();
+    }
+
+    /** Sets the bar. Call this before the first sync, which then stores it together with the note. */
+    public void bar(byte[] instances) {
+        state.bar = instances.clone();
+        header = header.withBar();
     }
 
     /** Replaces the note with these bytes, which must not be empty. */

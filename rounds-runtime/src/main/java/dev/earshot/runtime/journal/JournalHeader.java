@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record JournalHeader(int format, String release, int process, Identity identity) {
+    /** From this format on, a checkpoint has a bar. Only a journal that needs one takes it. */
+    static final int WITH_BAR = 4;
+
     private static final Pattern OWNER = Pattern.compile("p(\\d{1,9}) of (.*)");
     private static final Codec<String> TEXT = Codec.of(String.class);
 
@@ -67,6 +70,14 @@ record JournalHeader(int format, String release, int process, Identity identity)
         TEXT.write(release, out);
         out.writeNumber(process);
         out.writeBytes(identity.bytes());
+    }
+
+    boolean hasBar() {
+        return format >= WITH_BAR;
+    }
+
+    JournalHeader withBar() {
+        return new JournalHeader(WITH_BAR, release, process, identity);
     }
 
     String owner() {

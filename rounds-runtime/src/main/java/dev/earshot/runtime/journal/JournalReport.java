@@ -187,6 +187,11 @@ public final class JournalReport {
         return state.note.clone();
     }
 
+    /** The instances in which the member takes no part; empty if the note implies them. */
+    public byte[] bar() {
+        return state.bar.clone();
+    }
+
     /** Empty if the last write is whole. */
     public Optional<TornTail> tail() {
         return tail;

@@ -22,6 +22,9 @@ final class JournalState {
     long position;
     byte[] note = {};
 
+    /** Unlike the note, it may be large and never changes, so only checkpoints hold it. */
+    byte[] bar = {};
+
     /** It retains so many states of each live instance, and results of each group. */
     JournalState(int mostStates, int mostResults) {
         this.mostStates = mostStates;
@@ -39,7 +42,7 @@ final class JournalState {
     /**
      * Reads a record, or what follows the header in a checkpoint.
      *
-     * @param decoder null to read only the position and the note
+     * @param decoder null to read only the position, the note and the bar
      * @throws UnreadableException if the bytes do not fit the decoder
      */
     void read(JournalHeader stored, int offset, ByteReader in, JournalCodecs.@Nullable Decoder decoder) {
@@ -47,6 +50,9 @@ final class JournalState {
             position = stored.format() == 1 ? 0 : in.readNumber(1, Long.MAX_VALUE);
             byte[] newer = in.readBytes();
             note = newer.length == 0 ? note : newer;
+            if (offset == 0 && stored.hasBar()) {
+                bar = in.readBytes();
+            }
             while (decoder != null && in.remaining() > 0) {
                 group((int) in.readNumber(0, Integer.MAX_VALUE)).read(in, offset == 0, decoder);
             }
@@ -84,6 +90,9 @@ final class JournalState {
         header.write(all);
         all.writeNumber(position + 1);
         all.writeBytes(note);
+        if (header.hasBar()) {
+            all.writeBytes(bar);
+        }
         groups.forEach((group, journal) -> {
             all.writeNumber(group);
             journal.writeAll(codecs, all);

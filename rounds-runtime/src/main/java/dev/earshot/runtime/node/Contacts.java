@@ -126,6 +126,9 @@ final class Contacts {
         if (links.isAdmitted()) {
             notices.say("hears of " + (heard.isEmpty() ? "nobody" : String.join(", ", heard))
                     + (unheard.isEmpty() ? "" : "; not of " + missing));
+        } else if (unheard.isEmpty()) {
+            // it has met all, and reports that once their pages have admitted it
+            saidSilent = null;
         } else {
             notices.say("waits for " + missing
                     + ": it has no earlier journal, so all others must say where it may have voted");

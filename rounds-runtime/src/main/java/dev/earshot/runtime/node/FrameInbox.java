@@ -1,10 +1,12 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.wire.BarMessage;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
 import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.LookupMessage;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.SenderJournalPosition;
 import dev.earshot.runtime.wire.Wire;
@@ -54,8 +56,21 @@ final class FrameInbox {
             groups.receive(from, messages);
         } else if (part instanceof Frame.Input input) {
             groups.receive(from, input);
-        } else if (part instanceof CatchUpMessage recap && groups.isAdmitted()) {
-            groups.catchUp.receive(from, recap);
+        } else if (part instanceof BarMessage.Page page) {
+            links.page(from, page);
+            admitGroups();
+        } else if (groups.isAdmitted()) {
+            passToAdmitted(from, part);
+        }
+    }
+
+    private void passToAdmitted(int from, Frame.Part part) {
+        if (part instanceof CatchUpMessage recap) {
+            groups.histories.receive(from, recap);
+        } else if (part instanceof LookupMessage lookup) {
+            groups.lookups.receive(from, lookup);
+        } else if (part instanceof BarMessage.Request request) {
+            groups.send(from, groups.histories.page(links.incarnationOf(from), request.firstGroup()));
         }
     }
 
@@ -68,17 +83,21 @@ final class FrameInbox {
                     frame.from(), trailer == null || links.version(frame.from()) == 1 ? null : trailer.silent());
             groups.suspect(contacts.heard(frame.from(), now));
         }
+        admitGroups();
+        if (links.isLinked(frame.from()) && !wasLinked) {
+            contacts.report(now);
+        }
+    }
+
+    private void admitGroups() {
         if (links.isAdmitted() && !groups.isAdmitted()) {
-            InstanceSet barred = links.barred();
+            InstanceSet barred = links.bar().numbers();
             notices.say(
                     barred.runs() == 0
                             ? "is admitted"
                             : "is admitted as a new process: it takes no part in instances " + barred
                                     + ", in which it may have voted");
-            groups.admit(barred);
-        }
-        if (links.isLinked(frame.from()) && !wasLinked) {
-            contacts.report(now);
+            groups.admit(links.bar(), links.barred());
         }
     }
 

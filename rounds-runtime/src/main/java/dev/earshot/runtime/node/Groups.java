@@ -4,21 +4,27 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.instances.DecisionCatchUp;
+import dev.earshot.runtime.instances.DecisionReads;
+import dev.earshot.runtime.instances.GroupHistories;
 import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.instances.InstanceId;
+import dev.earshot.runtime.instances.InstanceLookups;
 import dev.earshot.runtime.instances.OpenInstances;
 import dev.earshot.runtime.instances.OrphanedInstances;
+import dev.earshot.runtime.instances.PeerPort;
 import dev.earshot.runtime.instances.SharedInputs;
 import dev.earshot.runtime.instances.UndecidedInstance;
+import dev.earshot.runtime.instances.UnjoinedInstances;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.model.ModelContext;
-import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -40,14 +46,17 @@ import java.util.function.ObjLongConsumer;
 /**
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
-final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, DecisionCatchUp.Host {
+final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, PeerPort {
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Each group gets at least this share of a bound. */
     private static final int FEWEST = 64;
 
-    final InstanceHistory history;
-    final DecisionCatchUp catchUp;
+    /** Clients repeat their proposals, so the lookups for those are bounded, as a multiple of most-instances. */
+    private static final int LOOKUPS_PER_PLACE = 3;
+
+    final GroupHistories histories;
+    final InstanceLookups lookups;
 
     private final int count;
     private final NodeSettings settings;
@@ -56,6 +65,13 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final FrameOutbox outbox;
     private final SharedInputs shared;
     private final OrphanedInstances orphans;
+    private final UnjoinedInstances unjoined;
+    private final DecisionReads reads;
+    /** The reads that wait for the admission. */
+    private final List<Runnable> earlyReads = new ArrayList<>();
+    /** Whether the result of one process stands for all. */
+    private final boolean tells;
+
     private final Probe<P> probe;
     private final LongFunction<?> joining;
     private final long seed;
@@ -67,10 +83,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final OpenInstances<P> undecided;
 
     private final ObjLongConsumer<Reply> told;
-    /** Of all groups: the instances that have started here, are barred, or were named in a message. */
-    private final InstanceSet heard = new InstanceSet();
-    /** Null until the member is admitted. */
-    private InstanceSet barred;
+    private boolean admitted;
 
     private PidSet suspected = PidSet.empty();
     /** The most live instances that the journal had in one group. */
@@ -101,15 +114,20 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.shared = new SharedInputs(peers, outbox::add);
         this.orphans = new OrphanedInstances(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
-        // catching up takes the word of one peer
-        boolean tells = context.tells() && !blueprint.protocol.isAltered();
+        // catching up and reading take the word of one peer
+        this.tells = context.tells() && !blueprint.protocol.isAltered();
         boolean needsMajority = blueprint.protocol.spec().agreesOnOutput()
                 && blueprint.protocol.spec().synchrony() != Spec.Synchrony.SYNCHRONOUS;
-        this.history = new InstanceHistory(() -> machine(0), share(count, settings.results()));
-        this.catchUp = new DecisionCatchUp(peers, tells, needsMajority, history, undecided, this);
+        this.histories = new GroupHistories(
+                this::machine,
+                share(count, settings.results()),
+                history -> new DecisionCatchUp(peers, tells, needsMajority, history, undecided, this));
         if (settings.sharesInputs()) {
-            catchUp.start();
+            histories.learnMissed();
         }
+        this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this);
+        this.reads = new DecisionReads(tells, lookups, histories, this);
+        this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
         this.joining = inputs == null
@@ -148,7 +166,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
                     .joining(joining == null ? Joining.whenTold() : (member, instance, time) -> join(group, instance))
                     .noticesEvery(NOTICE);
             machine = (faults == null ? builder : builder.faults(faults)).build();
-            bar(machine);
+            bar(machine, group);
             machines.put(group, machine);
         }
         if (active.add(machine)) {
@@ -178,7 +196,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         propose(group, instance, input, null);
     }
 
-    private void bar(MemberMachine<P> machine) {
+    private void bar(MemberMachine<P> machine, int group) {
+        InstanceSet barred = histories.of(group).barred();
         machine.bar(0);
         for (int run = 0; run < barred.runs(); run++) {
             machine.bar(barred.first(run), barred.last(run));
@@ -186,25 +205,31 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     void recover(int group, Recovered kept) {
-        kept.used().forEachRange((first, last) -> started(group, first, last));
+        kept.used().forEachRange((first, last) -> histories.started(group, first, last));
+        histories.learnBarred(group);
         recovered = Math.max(recovered, kept.live().size());
         machine(group).recover(kept, instance -> open(new InstanceId(group, instance), null, settings.self()), now);
-        bar(machine(group));
+        bar(machine(group), group);
         if (settings.sharesInputs()) {
             kept.live().keySet().forEach(instance -> orphans.add(new InstanceId(group, instance)));
         }
     }
 
-    /** Admits the member to all instances but these, and starts the waiting proposals. */
-    void admit(InstanceSet except) {
-        barred = except;
-        heard.addAll(except);
-        history.bar(except);
+    /**
+     * Admits the member to all instances but these, and starts the waiting proposals and reads.
+     *
+     * @param cover numbers that cover the bar of each group
+     */
+    void admit(InstanceBar except, InstanceSet cover) {
+        admitted = true;
+        histories.admit(except, cover);
         List.copyOf(undecided.values()).forEach(this::start);
+        earlyReads.forEach(Runnable::run);
+        earlyReads.clear();
     }
 
     boolean isAdmitted() {
-        return barred != null;
+        return admitted;
     }
 
     /** Rounds need not wait for these processes. */
@@ -212,6 +237,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (!silent.equals(suspected)) {
             suspected = silent;
             orphans.suspect(silent, now);
+            lookups.suspect(silent);
             active.forEach(machine -> machine.suspect(silent, now));
         }
     }
@@ -243,18 +269,48 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             if (isAdmitted()) {
                 start(it);
             }
+        } else if (asker != null && over) {
+            answerUsed(name, asker);
         } else if (asker != null) {
-            // a result that is not kept yet is among the undecided
-            Object result = over ? machine(group).result(instance) : null;
-            asker.accept(
-                    result == null
-                            ? new Reply(group, instance, over ? Reply.Kind.ABSENT : Reply.Kind.BUSY, 0, null)
-                            : new Reply(
-                                    group,
-                                    instance,
-                                    Reply.Kind.LEARNED,
-                                    context.self().index(),
-                                    context.copyOfResult(result)));
+            asker.accept(new Reply(group, instance, Reply.Kind.BUSY, 0, null));
+        }
+    }
+
+    /** Answers a proposal in an instance that cannot start. If that is barred, a peer may have the result. */
+    private void answerUsed(InstanceId name, Consumer<Reply> asker) {
+        if (histories.of(name.group()).isUnlearned(name.instance())
+                && lookups.size() < LOOKUPS_PER_PLACE * settings.mostInstances()) {
+            reads.read(name, now, state -> answerFromMemory(name, asker));
+        } else {
+            answerFromMemory(name, asker);
+        }
+    }
+
+    private void answerFromMemory(InstanceId name, Consumer<Reply> asker) {
+        // a result that is not kept yet is among the undecided
+        UndecidedInstance<P> it = undecided.get(name);
+        Object result = machine(name.group()).result(name.instance());
+        if (it != null) {
+            it.ask(asker);
+        } else if (result == null) {
+            asker.accept(new Reply(name.group(), name.instance(), Reply.Kind.ABSENT, 0, null));
+        } else {
+            asker.accept(new Reply(
+                    name.group(), name.instance(), Reply.Kind.LEARNED, settings.self(), context.copyOfResult(result)));
+        }
+    }
+
+    void read(InstanceId name, Consumer<InstanceState> reader) {
+        if (isAdmitted()) {
+            reads.read(
+                    name,
+                    now,
+                    state -> reader.accept(
+                            state.result() == null
+                                    ? state
+                                    : InstanceState.decided(context.copyOfResult(state.result()))));
+        } else {
+            earlyReads.add(() -> read(name, reader));
         }
     }
 
@@ -267,11 +323,14 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private void start(UndecidedInstance<P> it) {
         MemberMachine<P> machine = machine(it.name.group());
         if (machine.hasUsed(it.name.instance())) {
+            List<Consumer<Reply>> askers = List.copyOf(it.askers);
+            it.askers.clear();
             it.absent(machine.self());
+            askers.forEach(asker -> answerUsed(it.name, asker));
             return;
         }
-        invariants.starts(it.name.instance(), barred);
-        started(it.name.group(), it.name.instance(), it.name.instance());
+        invariants.starts(it.name.instance(), histories.of(it.name.group()).barred());
+        histories.started(it.name.group(), it.name.instance(), it.name.instance());
         share(it, it.input);
         machine.start(it.name.instance(), it.input, it, now);
     }
@@ -282,15 +341,10 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         }
     }
 
-    private void started(int group, long first, long last) {
-        heard.add(first, last);
-        history.started(group, first, last);
-    }
-
     @Override
-    public void learn(int from, long instance, Object result) {
-        started(0, instance, instance);
-        machine(0).learn(instance, from, result, open(new InstanceId(0, instance), null, settings.self()), now);
+    public void learn(int from, InstanceId name, Object result) {
+        histories.started(name.group(), name.instance(), name.instance());
+        machine(name.group()).learn(name.instance(), from, result, open(name, null, settings.self()), now);
     }
 
     @Override
@@ -299,7 +353,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     @Override
-    public boolean send(int to, CatchUpMessage part) {
+    public boolean send(int to, Frame.Part part) {
         return outbox.add(to, part);
     }
 
@@ -327,8 +381,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     void receive(int from, Frame.Messages messages) {
         if (isAdmitted()) {
             Batch batch = messages.batch();
+            InstanceHistory history = histories.of(messages.group());
             for (int i = 0; i < batch.size(); i++) {
-                heard.add(batch.instance(i), batch.instance(i));
+                histories.named(history, batch.instance(i));
                 shared.taken(from, messages.group(), batch.instance(i));
                 orphans.heard(from, messages.group(), batch.instance(i));
             }
@@ -345,7 +400,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     /** Lets timers run out. Returns whether messages or outcomes wait for a flush. */
     boolean tick() {
         if (isAdmitted()) {
-            catchUp.tick(suspected, now);
+            askPeers();
         }
         boolean gathered = false;
         for (MemberMachine<P> machine : active) {
@@ -359,6 +414,23 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
                     machines.values().stream().mapToLong(MemberMachine::posted).sum(), context.counts());
         }
         return gathered;
+    }
+
+    private void askPeers() {
+        boolean wasLearning = histories.isLearning();
+        histories.tick(suspected, now);
+        if (wasLearning && !histories.isLearning()) {
+            notices.say(
+                    tells
+                            ? "has the results that its peers can tell it of the instances that it skips"
+                            : "learns no results of the instances that it skips, since "
+                                    + context.protocol().name() + " does not take the word of one peer");
+        }
+        // shared inputs are offered until all have joined
+        if (!settings.sharesInputs()) {
+            unjoined.tick(suspected, now);
+        }
+        lookups.tick(now);
     }
 
     /** Flushes all groups. Returns the time of the next timer. */
@@ -401,7 +473,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     InstanceSet heard() {
-        return heard;
+        return histories.heard();
     }
 
     /** The messages that wait for their instances to start. */
@@ -436,6 +508,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         shared.withdraw(it.name);
         if (reply.isResult()) {
             invariants.resultLeaves(reply.instance());
+            unjoined.decided(it, now);
         }
         told.accept(reply, now - it.since);
     }

@@ -4,6 +4,7 @@ import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
@@ -56,8 +57,31 @@ public final class Member<I, O> implements AutoCloseable {
     }
 
     /**
+     * Reads the result of an instance without proposing. If this member has none and results are told, it asks the
+     * others, for at most two seconds.
+     *
+     * @return the result, or empty if no member in reach has one. It fails with a {@link NoResultException} if there may
+     *     be a result that is no longer known, and under overload or when the member stops as a proposal does.
+     * @throws IllegalArgumentException if the number is below 1
+     * @since 0.7.0
+     */
+    public CompletionStage<Optional<O>> read(long instance) {
+        return read(0, instance);
+    }
+
+    /**
+     * The same in one of several groups, counted from 0.
+     *
+     * @since 0.7.0
+     */
+    @SuppressWarnings("unchecked")
+    public CompletionStage<Optional<O>> read(int group, long instance) {
+        return node.read(group, instance).thenApply(result -> (Optional<O>) result);
+    }
+
+    /**
      * Its results. A subscriber first gets those that are remembered, also from before a restart, and then each new
-     * one. They are not in the order of their numbers, and instances in which it took no part are missing. A subscriber
+     * one. They are not in the order of their numbers, and instances in which it took no part may be missing. A subscriber
      * that falls too far behind gets an error.
      */
     @SuppressWarnings("unchecked")

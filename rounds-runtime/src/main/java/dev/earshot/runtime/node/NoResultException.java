@@ -7,6 +7,6 @@ public final class NoResultException extends RuntimeException {
     NoResultException(long instance) {
         super(
                 "the member has no result in instance " + instance
-                        + ": it is over and no longer remembered, or it is from before the member lost its journal; ask another member, or go on with a higher number");
+                        + ": it is over and no longer remembered, it gave way at a full member, or it is from before the member lost its journal; ask another member, or go on with a higher number");
     }
 }

@@ -254,6 +254,10 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         return requests.propose(group, instance, value);
     }
 
+    CompletableFuture<Optional<Object>> read(int group, long instance) {
+        return requests.read(group, instance);
+    }
+
     CompletableFuture<MemberStatus> status() {
         return statuses.ask();
     }

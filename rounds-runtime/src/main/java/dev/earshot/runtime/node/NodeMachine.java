@@ -1,15 +1,20 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.instances.InputWarnings;
 import dev.earshot.runtime.instances.InstanceHistory;
+import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceBar;
+import dev.earshot.runtime.wire.InstanceState;
+import dev.earshot.runtime.wire.MemberCondition;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.Reply;
@@ -44,6 +49,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private static final int BEATS_PER_HELLO = 4;
 
     private final int self;
+    private final int groupCount;
     private final NodePorts ports;
     private final ProcessContext<P> context;
     private final Notices notices;
@@ -80,6 +86,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             @Nullable Probe<P> probe) {
         int n = blueprint.n;
         this.self = settings.self();
+        this.groupCount = blueprint.groups;
         this.ports = ports;
         this.now = ports.now();
         this.nextHeartbeat = now;
@@ -108,7 +115,12 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 self,
                 identity.text(),
                 blueprint.version == 1 ? null : identity,
+                blueprint.version,
                 note,
+                journal.map(JournalFile::bar)
+                        .filter(bar -> bar.length > 0)
+                        .map(bar -> InstanceBar.read(new ByteReader(bar), blueprint.groups))
+                        .orElse(null),
                 position(),
                 settings.first(),
                 random,
@@ -169,7 +181,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         begin();
         contacts.start(now);
         if (links.isAdmitted()) {
-            groups.admit(links.barred());
+            groups.admit(links.bar(), links.barred());
             journal.ifPresent(this::recover);
         }
     }
@@ -224,12 +236,22 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /**
+     * Reads the result of an instance, and starts nothing. It waits until the member is admitted.
+     *
+     * @param instance with its group, as {@link dev.earshot.runtime.wire.Wire#requireInstance} has checked them
+     * @param reader gets one state, at once or in a later turn
+     */
+    public void read(int group, long instance, Consumer<InstanceState> reader) {
+        groups.read(new InstanceId(group, instance), reader);
+    }
+
     /** The failure that a reply of the kind {@link Reply.Kind#ABSENT} stands for. */
     public static NoResultException noResult(long instance) {
         return new NoResultException(instance);
     }
 
-    /** The asker is gone, and gets no more replies. */
+    /** The asker is gone, so no undecided instance keeps it. */
     public void forget(Consumer<Reply> asker) {
         groups.forget(asker);
     }
@@ -254,6 +276,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         if (beat) {
             groups.repeatOffers();
         }
+        links.requestPages(beat, (request, to) -> outbox.add(to, request));
         outbox.flush(beat, hellos);
         if (beat) {
             nextHeartbeat = now + HEARTBEAT;
@@ -286,6 +309,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             return;
         }
         JournalFile<P> file = journal.get();
+        if (file.position() == 0) {
+            links.barToKeep(groupCount).ifPresent(file::bar);
+        }
         note.ifPresentOrElse(file::note, () -> file.noteLazily(links.state()));
         long before = ports.now();
         file.keep();
@@ -304,7 +330,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     /** Its status, without what only the carrier knows. Silences last until now, also if no turn has begun for long. */
     public MemberStatus status() {
         long time = ports.now();
-        return new MemberStatus(
+        MemberStatus status = new MemberStatus(
                 links.isAdmitted(),
                 links.floor(),
                 groups.heard().frontier(),
@@ -317,6 +343,12 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 IntStream.range(0, context.n())
                         .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, time), "-"))
                         .toList());
+        return isLearning() ? MemberCondition.LEARNING.shownIn(status, self) : status;
+    }
+
+    /** Whether a peer may still be able to tell it the result of an instance from which it is barred. */
+    public boolean isLearning() {
+        return groups.histories.isLearning();
     }
 
     /** The durable results that it remembers. */
@@ -326,17 +358,17 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
 
     /** What it knows of the instances of group 0; empty until it is admitted. */
     public Optional<InstanceHistory> history() {
-        return groups.isAdmitted() ? Optional.of(groups.history) : Optional.empty();
+        return groups.isAdmitted() ? Optional.of(groups.histories.of(0)) : Optional.empty();
     }
 
     /** From now on it asks its peers for the results of group 0 that it has missed, as when it shares inputs. */
     public void learnMissedResults() {
-        groups.catchUp.start();
+        groups.histories.learnMissed();
     }
 
     /** Whether it takes no part in the instance, since an earlier incarnation may have. */
-    public boolean isBarred(long instance) {
-        return links.barred().contains(instance, instance);
+    public boolean isBarred(int group, long instance) {
+        return links.bar().of(group).contains(instance, instance);
     }
 
     /** The number of messages that wait for their instances to start. */

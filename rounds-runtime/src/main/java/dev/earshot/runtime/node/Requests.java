@@ -4,12 +4,14 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -27,7 +29,7 @@ final class Requests {
     private final MemberThread thread;
     private final Notices notices;
     private final Supplier<CompletableFuture<MemberStatus>> status;
-    /** Bounds the open proposals. It is wider than the bound on instances, which only the member's thread can check. */
+    /** Bounds the open proposals and reads. It is wider than the bound on instances, which only the member's thread can check. */
     private final Semaphore proposals;
 
     Requests(
@@ -95,6 +97,21 @@ final class Requests {
                 case FAILED -> future.completeExceptionally(ProcessFailure.reported((String) reply.value(), false));
                 case ABSENT -> future.completeExceptionally(new NoResultException(instance));
                 case BUSY -> future.completeExceptionally(busy());
+            }
+        }));
+    }
+
+    CompletableFuture<Optional<Object>> read(int group, long instance) {
+        wire.requireInstance("read", group, instance);
+        if (!thread.isStopping() && !proposals.tryAcquire()) {
+            return CompletableFuture.failedFuture(busy());
+        }
+        return thread.later(future -> machine.read(group, instance, state -> {
+            proposals.release();
+            if (state.kind() == InstanceState.Kind.GONE) {
+                future.completeExceptionally(new NoResultException(instance));
+            } else {
+                future.complete(Optional.ofNullable(state.result()));
             }
         }));
     }

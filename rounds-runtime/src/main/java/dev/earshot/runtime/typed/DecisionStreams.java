@@ -94,8 +94,11 @@ final class DecisionStreams<O> {
             restarted = false;
             readers.removeIf(reader -> !lacking(reader, machine).stream().allMatch(it -> deliver(it, reader)));
         }
-        waiting.forEach(stream -> start(new Reader<>(stream), machine, history));
-        waiting.clear();
+        // an interrupted stream is checked only once, so it waits until it is known what is lost
+        if (interrupted == 0 || !history.isLearning()) {
+            waiting.forEach(stream -> start(new Reader<>(stream), machine, history));
+            waiting.clear();
+        }
         if (readers.stream().anyMatch(Reader::outlivesRestarts)) {
             machine.learnMissedResults();
         }

@@ -21,6 +21,7 @@ import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
@@ -68,6 +69,29 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         /** Rejects a missing {@code replyTo}. */
         public Propose {
             Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
+
+    /**
+     * Reads the decision of an instance without proposing. If the member has none and results are told, it asks the
+     * others, for at most two seconds.
+     *
+     * @since 0.7.0
+     */
+    public static final class Read<I, O> implements Command<I, O> {
+        final long instance;
+        final ActorRef<StatusReply<Optional<Decision<O>>>> replyTo;
+
+        /**
+         * Reads this instance.
+         *
+         * @param replyTo gets the decision, or empty if no member in reach has one. The error is a
+         *     {@link NoResultException} if there may be a decision that is no longer known; otherwise as for
+         *     {@link Propose}.
+         */
+        public Read(long instance, ActorRef<StatusReply<Optional<Decision<O>>>> replyTo) {
+            this.instance = instance;
+            this.replyTo = Objects.requireNonNull(replyTo, "replyTo");
         }
     }
 
@@ -182,7 +206,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
 
     /**
      * The decisions of a member: first those that it retains, then each new one. They are not ordered by instance, and
-     * instances in which it took no part are missing. The stream fails when the member stops or restarts, after
+     * instances in which it took no part may be missing. The stream fails when the member stops or restarts, after
      * it has delivered its backlog. If the member forgets a decision before the stream is run again, that run fails with
      * a {@link DecisionGapException}. {@link #decisionsFrom} goes on across restarts.
      *

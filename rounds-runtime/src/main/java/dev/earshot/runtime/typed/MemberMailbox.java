@@ -19,6 +19,8 @@ final class MemberMailbox extends RejectingMailbox {
     static boolean fail(Object message, RuntimeException error) {
         if (message instanceof MemberBehavior.Propose<?, ?> propose) {
             propose.replyTo().tell(StatusReply.error(error));
+        } else if (message instanceof MemberBehavior.Read<?, ?> read) {
+            read.replyTo.tell(StatusReply.error(error));
         } else if (message instanceof MemberBehavior.GetStatus<?, ?> question) {
             question.replyTo().tell(StatusReply.error(error));
         } else if (message instanceof DecisionSubscription<?, ?> stream) {

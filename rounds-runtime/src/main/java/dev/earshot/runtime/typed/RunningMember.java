@@ -25,7 +25,9 @@ import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
+import dev.earshot.runtime.typed.MemberBehavior.Read;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.MemberCondition;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
@@ -36,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +92,10 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     private @Nullable Throwable cause;
     private boolean started;
     private boolean hasRun;
+
+    /** Whether it was learning before its last turn. The results of that turn count once they are synced. */
+    private boolean wasLearning;
+
     private boolean released;
     private volatile boolean stopping;
 
@@ -198,8 +205,14 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         MemberStatus status = started ? opened.join().machine().status() : statusBeforeStart();
         if (isDiskHung()) {
             status = MemberCondition.DISK_HUNG.shownIn(status, setup.self());
+        } else if (wasLearning && !isSynced()) {
+            status = MemberCondition.LEARNING.shownIn(status, setup.self());
         }
         question.replyTo().tell(StatusReply.success(status));
+    }
+
+    private boolean isSynced() {
+        return io.isDone() && !io.isCompletedExceptionally();
     }
 
     private MemberStatus statusBeforeStart() {
@@ -280,6 +293,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         NodeMachine<?> machine = opened.join().machine();
         if (started) {
             hasRun = true;
+            wasLearning = machine.isLearning();
             machine.begin();
             streams.catchUp(machine);
             waiting.forEach(Request::begin);
@@ -393,6 +407,8 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         void begin() {
             if (command instanceof Propose<I, O> propose) {
                 propose(propose);
+            } else if (command instanceof Read<I, O> read) {
+                read(read);
             } else if (command instanceof GetStatus<I, O> question) {
                 unanswered.remove(this);
                 answer(question);
@@ -413,6 +429,26 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
             }
             askers.add(propose.instance(), this);
             opened.join().machine().request(input, replies);
+        }
+
+        private void read(Read<I, O> read) {
+            try {
+                opened.join().wire().requireInstance("read", 0, read.instance);
+            } catch (IllegalArgumentException e) {
+                unanswered.remove(this);
+                MemberMailbox.fail(read, e);
+                return;
+            }
+            opened.join()
+                    .machine()
+                    .read(0, read.instance, state -> whenDurable(() -> read.replyTo.tell(found(read.instance, state))));
+        }
+
+        private StatusReply<Optional<Decision<O>>> found(long instance, InstanceState state) {
+            return state.kind() == InstanceState.Kind.GONE
+                    ? StatusReply.error(NodeMachine.noResult(instance))
+                    : StatusReply.success(
+                            Optional.ofNullable(state.result()).map(it -> streams.decision(instance, it)));
         }
 
         void reply(Reply reply) {

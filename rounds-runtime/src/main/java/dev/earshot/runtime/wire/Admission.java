@@ -39,7 +39,7 @@ public final class Admission {
             boolean first,
             RandomGenerator random,
             Consumer<String> notices) {
-        this.links = new PeerAdmission(n, self, identity, null, kept, 0, first, random, notices);
+        this.links = new PeerAdmission(n, self, identity, null, Wire.VERSION, kept, null, 0, first, random, notices);
     }
 
     /** Whether it may take part in instances. */

@@ -5,7 +5,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of wire 3 with which a member learns what it has missed in group 0.
+ * The messages of wire 3 with which a member learns what it has missed. They concern group 0, unless they are
+ * wrapped in an {@link InGroup}.
  *
  * @hidden
  */
@@ -15,7 +16,13 @@ public sealed interface CatchUpMessage extends Frame.Extension {
     /** The version of the wire that has them. */
     int SINCE = 3;
 
-    /** Asks about the instances in which the sender has taken no part. */
+    /** The version that has them for the other groups. */
+    int IN_GROUPS_SINCE = 4;
+
+    /** One of the other messages, for a group above 0. */
+    record InGroup(int group, CatchUpMessage message) implements CatchUpMessage {}
+
+    /** Asks about the instances that the sender has neither started nor learned. */
     record Question(InstanceSet missing) implements CatchUpMessage {}
 
     /** The durable result of such an instance. The bytes can hold null, which is no result. */

@@ -31,14 +31,28 @@ public record MemberStatus(
      * What a member knows of a peer.
      *
      * @param silentMillis since it last heard from it; -1 if the two have not accepted each other. For the member
-     *     itself it is 0, or negative while it {@linkplain MemberStatus#isDiskHung waits for its disk}.
+     *     itself it is 0, or negative while it {@linkplain MemberStatus#isLearning learns} or
+     *     {@linkplain MemberStatus#isDiskHung waits for its disk}.
      * @param hint what the cluster believes of it
      */
     public record Peer(long silentMillis, String hint) {}
 
-    /** Whether it takes part, has met all others, and its disk answers. */
+    /**
+     * Whether it takes part, has met all others, is not {@linkplain #isLearning learning}, and its disk answers. When
+     * all members are ready, the disk of one can be replaced.
+     */
     public boolean isReady() {
         return admitted && peers.stream().allMatch(peer -> peer.silentMillis() >= 0);
+    }
+
+    /**
+     * Whether it has lost a journal, and its peers may still retain results from before that it lacks. It takes part in
+     * new instances meanwhile. Do not replace another disk yet.
+     *
+     * @since 0.7.0
+     */
+    public boolean isLearning() {
+        return MemberCondition.LEARNING.isShownIn(this);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.wire;
 
+import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Who has forgotten.</b> A journal begins with a random incarnation. A member stores the incarnation of every
  * other member. When it meets a new one, it retires the old one for good, and names the instances that it has heard of.
  * A new incarnation is admitted when <em>all</em> others have named theirs, since any of them may have counted a vote
- * of the old one. It takes part in none of those.
+ * of the old one. It takes part in none of those. On wire 4 it first asks for their {@linkplain BarCollector exact
+ * numbers}.
  *
  * <p><b>Who went back.</b> On wire 2 a member also stores a mark of each other one's journal, and listens only to the
  * start that the mark names. It shows the mark in its hellos. A member that has started again confirms that its journal
@@ -76,7 +78,12 @@ public final class PeerAdmission {
     private final Link[] links;
     private final long incarnation;
     private final JournalLineage lineage;
+    /** The numbers that the peers have demanded. They cover the bar. */
     private final InstanceSet barred;
+
+    private final InstanceBar bar;
+    private final BarCollector collector;
+    private final int highestVersion;
     private PidSet silent = PidSet.empty();
     private String wentBack;
     private boolean admitted;
@@ -87,7 +94,9 @@ public final class PeerAdmission {
      *
      * @param text its identity on wire 1
      * @param identity its identity on wire 2; null if it speaks only wire 1
+     * @param highestVersion of the wire that it speaks
      * @param kept what {@link #state} gave last; empty for a new incarnation
+     * @param keptBar what {@link #barToKeep} gave; null if it gave nothing
      * @param position at which its journal was opened
      * @param first whether the operator says that this process has never run; then it waits for nobody
      * @param random an unpredictable source of randomness
@@ -97,7 +106,9 @@ public final class PeerAdmission {
             int self,
             String text,
             @Nullable Identity identity,
+            int highestVersion,
             byte[] kept,
+            @Nullable InstanceBar keptBar,
             long position,
             boolean first,
             RandomGenerator random,
@@ -105,6 +116,7 @@ public final class PeerAdmission {
         this.self = self;
         this.text = text;
         this.identity = identity;
+        this.highestVersion = highestVersion;
         this.random = random;
         this.notices = notices;
         this.links = new Link[n];
@@ -128,6 +140,11 @@ public final class PeerAdmission {
         this.lineage = new JournalLineage(
                 old == null ? List.of() : old.starts(), confirmedIn, position, random.nextLong() | 1);
         this.barred = old == null ? new InstanceSet() : old.barred();
+        this.bar = keptBar == null ? new InstanceBar() : keptBar;
+        if (keptBar == null) {
+            bar.addEverywhere(barred);
+        }
+        this.collector = new BarCollector(incarnation, bar);
         this.wentBack = old == null ? "" : old.wentBack();
         this.admitted = old != null || first || n == 1;
         this.unkept = true;
@@ -143,11 +160,29 @@ public final class PeerAdmission {
         return barred.frontier();
     }
 
-    /**
-     * The instances in which it takes no part.
-     */
+    /** Numbers that cover the bar of each group. */
     public InstanceSet barred() {
         return barred.copy();
+    }
+
+    /** The instances in which it takes no part. They are final once it is admitted. */
+    public InstanceBar bar() {
+        return bar;
+    }
+
+    /** The bar of a member with so many groups; empty if the {@linkplain #state state} implies it. */
+    public Optional<byte[]> barToKeep(int groups) {
+        if (bar.isUniformly(barred, groups)) {
+            return Optional.empty();
+        }
+        ByteWriter out = new ByteWriter();
+        bar.write(out);
+        return Optional.of(out.take());
+    }
+
+    /** The incarnation of the process that it listens to. */
+    public long incarnationOf(int process) {
+        return links[process].incarnation;
     }
 
     /** Whether a frame with this token is from that process. */
@@ -239,7 +274,7 @@ public final class PeerAdmission {
             return false;
         }
         if (more != null) {
-            link.version = Math.min(Wire.LATEST, more.version());
+            link.version = Math.min(highestVersion, more.version());
         }
         link.helloDue |= !link.taken.matches(hello.offered());
         link.taken = hello.offered();
@@ -352,7 +387,33 @@ public final class PeerAdmission {
         barred.addAll(demanded);
         links[from].helloDue |= !links[from].accepted;
         links[from].accepted = true;
-        admitted = admitted || Stream.of(links).allMatch(link -> link.accepted);
+        if (!admitted) {
+            collector.demand(from, demanded, version(from) >= BarMessage.SINCE);
+            admitIfComplete();
+        }
+    }
+
+    /** A linked peer has sent a page of the instances behind its demand. */
+    public void page(int from, BarMessage.Page page) {
+        if (!admitted) {
+            collector.receive(from, page);
+            admitIfComplete();
+        }
+    }
+
+    private void admitIfComplete() {
+        admitted = Stream.of(links).allMatch(link -> link.accepted) && collector.isComplete();
+    }
+
+    /**
+     * Hands over the requests for pages that are due, each with its destination.
+     *
+     * @param heartbeat whether to repeat those that have no answer
+     */
+    public void requestPages(boolean heartbeat, ObjIntConsumer<BarMessage> send) {
+        if (!admitted) {
+            collector.request(heartbeat, send);
+        }
     }
 
     private RefusedException replaced(int witness) {
@@ -449,7 +510,7 @@ public final class PeerAdmission {
                 List.of(
                         hello,
                         new HelloTrailer(
-                                Wire.LATEST,
+                                highestVersion,
                                 identity,
                                 lineage.current(),
                                 link.incarnation,

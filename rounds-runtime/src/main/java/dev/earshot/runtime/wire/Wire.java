@@ -29,7 +29,7 @@ public final class Wire {
     /** The first byte of every hello and greeting, which all releases read. */
     public static final int VERSION = 1;
     /** The highest version that this release speaks. Two members use the highest that both speak. */
-    public static final int LATEST = 3;
+    public static final int LATEST = 4;
     /** No header of a frame has more bytes. */
     public static final int LARGEST_HEADER = 46;
     /** Instances are numbered from 1 to this. */
@@ -45,11 +45,17 @@ public final class Wire {
     private static final int QUESTION = 5;
     private static final int RESULT = 6;
     private static final int ANSWER = 7;
+    private static final int IN_GROUP = 8;
+    private static final int BAR_REQUEST = 9;
+    private static final int BAR_PAGE = 10;
+    private static final int LOOKUP = 11;
+    private static final int LOOKUP_ANSWER = 12;
 
-    /** The first byte of the frames of wires 2 and 3. */
+    /** The first byte of the frames from wire 2 on. */
     private static final int STAMPED = 2;
 
     private static final Reply.Kind[] KINDS = Reply.Kind.values();
+    private static final InstanceState.Kind[] STATES = InstanceState.Kind.values();
     private static final Codec<String> TEXT = Codec.of(String.class);
     private static final Codec<Frame.Hello> HELLOS = Codec.of(Frame.Hello.class);
     private static final Codec<MemberStatus> STATUSES = Codec.of(MemberStatus.class);
@@ -102,7 +108,7 @@ public final class Wire {
         writeSender(from, token, out);
     }
 
-    /** Begins a frame of wire 2 or 3; parts follow. */
+    /** Begins a frame of wire 2 or later; parts follow. */
     public static void writeHeader(int from, Token token, SenderJournalPosition stamp, ByteWriter out) {
         out.writeByte(STAMPED);
         writeSender(from, token, out);
@@ -131,22 +137,65 @@ public final class Wire {
             out.writeNumber(input.group());
             out.writeNumber(input.instance());
             inputs.write(input.value(), out);
-        } else if (part instanceof CatchUpMessage.Question question) {
-            out.writeByte(QUESTION);
-            question.missing().write(out);
-        } else if (part instanceof CatchUpMessage.Result result) {
-            out.writeByte(RESULT);
-            out.writeNumber(result.instance());
-            outputs.write(result.value(), out);
-        } else if (part instanceof CatchUpMessage.Answer answer) {
-            out.writeByte(ANSWER);
-            List.of(answer.held(), answer.forgotten(), answer.barred()).forEach(set -> set.write(out));
-            out.writeNumber(answer.floor());
+        } else if (part instanceof CatchUpMessage message) {
+            writeCatchUp(message, out);
+        } else if (part instanceof BarMessage message) {
+            writeBar(message, out);
+        } else if (part instanceof LookupMessage message) {
+            writeLookup(message, out);
         } else if (part instanceof HelloTrailer trailer) {
             trailers.write(trailer, out);
         } else {
             out.writeByte(HELLO);
             HELLOS.write((Frame.Hello) part, out);
+        }
+    }
+
+    private void writeCatchUp(CatchUpMessage message, ByteWriter out) {
+        if (message instanceof CatchUpMessage.Question question) {
+            out.writeByte(QUESTION);
+            question.missing().write(out);
+        } else if (message instanceof CatchUpMessage.Result result) {
+            out.writeByte(RESULT);
+            out.writeNumber(result.instance());
+            outputs.write(result.value(), out);
+        } else if (message instanceof CatchUpMessage.Answer answer) {
+            out.writeByte(ANSWER);
+            List.of(answer.held(), answer.forgotten(), answer.barred()).forEach(set -> set.write(out));
+            out.writeNumber(answer.floor());
+        } else if (message instanceof CatchUpMessage.InGroup wrapped) {
+            out.writeByte(IN_GROUP);
+            out.writeNumber(wrapped.group());
+            writeCatchUp(wrapped.message(), out);
+        }
+    }
+
+    private static void writeBar(BarMessage message, ByteWriter out) {
+        if (message instanceof BarMessage.Request request) {
+            out.writeByte(BAR_REQUEST);
+            out.writeNumber(request.firstGroup());
+        } else if (message instanceof BarMessage.Page page) {
+            out.writeByte(BAR_PAGE);
+            out.writeNumber(page.incarnation());
+            out.writeNumber(page.firstGroup());
+            out.writeNumber(page.nextGroup());
+            page.heard().write(out);
+        }
+    }
+
+    private void writeLookup(LookupMessage message, ByteWriter out) {
+        if (message instanceof LookupMessage.Question question) {
+            out.writeByte(LOOKUP);
+            out.writeNumber(question.ticket());
+            out.writeNumber(question.group());
+            out.writeNumber(question.instance());
+        } else if (message instanceof LookupMessage.Answer answer) {
+            out.writeByte(LOOKUP_ANSWER);
+            out.writeNumber(answer.ticket());
+            out.writeByte(answer.state().kind().ordinal());
+            if (answer.state().kind() == InstanceState.Kind.DECIDED) {
+                outputs.write(answer.state().result(), out);
+            }
         }
     }
 
@@ -165,7 +214,7 @@ public final class Wire {
             parts.add(new SenderJournalPosition(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
-            int kind = in.readChoice(version == VERSION ? INPUT : ANSWER);
+            int kind = in.readChoice(version == VERSION ? INPUT : LOOKUP_ANSWER);
             if (kind == HELLO) {
                 if (version > VERSION) {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
@@ -187,11 +236,34 @@ public final class Wire {
         return switch (kind) {
             case MESSAGES -> readMessages(in);
             case INPUT -> readInput(in);
+            case QUESTION, RESULT, ANSWER -> readCatchUp(kind, in);
+            case IN_GROUP ->
+                new CatchUpMessage.InGroup((int) in.readNumber(1, groups - 1), readCatchUp(in.readByte(), in));
+            case BAR_REQUEST -> new BarMessage.Request(readGroup(in));
+            case BAR_PAGE ->
+                new BarMessage.Page(in.readNumber(), readGroup(in), readGroup(in), InstanceBar.read(in, groups));
+            case LOOKUP -> new LookupMessage.Question(in.readNumber(), readGroup(in), in.readNumber(1, LAST_INSTANCE));
+            case LOOKUP_ANSWER -> new LookupMessage.Answer(in.readNumber(), readState(in));
+            default -> throw new MalformedException("it has a part for clients");
+        };
+    }
+
+    private int readGroup(ByteReader in) {
+        return (int) in.readNumber(0, groups - 1);
+    }
+
+    private InstanceState readState(ByteReader in) {
+        InstanceState.Kind kind = STATES[in.readChoice(STATES.length - 1)];
+        return new InstanceState(kind, kind == InstanceState.Kind.DECIDED ? outputs.read(in) : null);
+    }
+
+    private CatchUpMessage readCatchUp(int kind, ByteReader in) {
+        return switch (kind) {
             case QUESTION -> new CatchUpMessage.Question(readSet(in));
             case RESULT -> new CatchUpMessage.Result(in.readNumber(1, LAST_INSTANCE), outputs.read(in));
             case ANSWER ->
                 new CatchUpMessage.Answer(readSet(in), readSet(in), readSet(in), in.readNumber(0, LAST_INSTANCE));
-            default -> throw new MalformedException("it has a part for clients");
+            default -> throw new MalformedException("it has a part of kind " + kind + " for a group");
         };
     }
 
@@ -238,14 +310,7 @@ public final class Wire {
      * @throws IllegalArgumentException if they cannot
      */
     public Frame.Input input(int process, int group, long instance, Object value) {
-        if (instance < 1 || instance > LAST_INSTANCE) {
-            throw new IllegalArgumentException(
-                    "cannot propose in instance " + instance + "; choose an instance number from 1 to 2^62");
-        }
-        if (group < 0 || group >= groups) {
-            throw new IllegalArgumentException("cannot propose in group " + group + "; the setting groups is " + groups
-                    + ", and groups are numbered from 0");
-        }
+        requireInstance("propose", group, instance);
         byte[] bytes;
         try {
             bytes = inputs.bytes(value);
@@ -261,6 +326,23 @@ public final class Wire {
                     + " fit; propose its hash or its key");
         }
         return new Frame.Input(process, group, instance, value);
+    }
+
+    /**
+     * Checks the numbers that a user has given.
+     *
+     * @param verb what the user wants to do in the instance
+     * @throws IllegalArgumentException if there is no such instance
+     */
+    public void requireInstance(String verb, int group, long instance) {
+        if (instance < 1 || instance > LAST_INSTANCE) {
+            throw new IllegalArgumentException(
+                    "cannot " + verb + " in instance " + instance + "; choose an instance number from 1 to 2^62");
+        }
+        if (group < 0 || group >= groups) {
+            throw new IllegalArgumentException("cannot " + verb + " in group " + group + "; the setting groups is "
+                    + groups + ", and groups are numbered from 0");
+        }
     }
 
     /** What a member says first to a client. */

@@ -57,7 +57,7 @@ class FrozenAliasesTest {
 
     private static final Protocol<Sharing> SHARING = Protocol.of(Sharing::new);
 
-    private static JournalFile<Sharing> open(Disk disk) {
+    static JournalFile<Sharing> open(Disk disk) {
         return new JournalFile<>(
                 disk,
                 Identity.of("g", 3, 1, SHARING, Integer.class),

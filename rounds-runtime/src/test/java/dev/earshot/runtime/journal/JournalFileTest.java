@@ -101,7 +101,7 @@ class JournalFileTest {
     @Test
     void a_journal_of_a_later_format_is_not_called_damaged() throws IOException {
         ByteWriter later = new ByteWriter();
-        later.writeByte(4);
+        later.writeByte(5);
         Codec.of(String.class).write("0.9.0", later);
         checkpoint(later.take());
         // only the first sector is the same in all formats
@@ -109,8 +109,8 @@ class JournalFileTest {
 
         assertThatThrownBy(this::open)
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("the journal in memory has format 4, written by Earshot 0.9.0, and this Earshot reads"
-                        + " formats 1 to 3; keep the journal, and use that release or a later one");
+                .hasMessage("the journal in memory has format 5, written by Earshot 0.9.0, and this Earshot reads"
+                        + " formats 1 to 4; keep the journal, and use that release or a later one");
     }
 
     @Test

@@ -190,8 +190,14 @@ class CatchUpTest {
         group.sent.clear();
     }
 
+    /** The new p0 must not learn the results either. */
+    private static boolean isQuestionOfP0(ScriptedGroup.Mail mail) {
+        return mail.from() == 0 && mail.to() == 1 && parts(mail).anyMatch(CatchUpMessage.Question.class::isInstance);
+    }
+
     private long resultsSent() {
         return group.sent.stream()
+                .filter(mail -> mail.to() == 2)
                 .flatMap(CatchUpTest::parts)
                 .filter(CatchUpMessage.Result.class::isInstance)
                 .count();
@@ -200,7 +206,7 @@ class CatchUpTest {
     @Test
     void a_peer_that_is_met_late_is_awaited() {
         leaveOnlyAtP1(1);
-        group.lost = mail -> mail.from() + mail.to() == 3;
+        group.lost = mail -> mail.from() + mail.to() == 3 || isQuestionOfP0(mail);
         group.start(2);
         group.run(2500);
         assertThat(group.lostAt(2)).hasToString("none");
@@ -214,7 +220,7 @@ class CatchUpTest {
     void a_slow_link_is_not_flooded_and_makes_no_gap() {
         leaveOnlyAtP1(300);
         Deque<ScriptedGroup.Mail> link = new ArrayDeque<>();
-        group.lost = mail -> mail.from() == 1 && mail.to() == 2 && link.addAll(split(mail));
+        group.lost = mail -> isQuestionOfP0(mail) || (mail.from() == 1 && mail.to() == 2 && link.addAll(split(mail)));
         int gaps = 0;
         for (int step = 0; step < 600; step++) {
             group.run(50);

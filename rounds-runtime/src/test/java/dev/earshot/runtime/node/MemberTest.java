@@ -237,7 +237,12 @@ class MemberTest {
         start(1);
 
         assertThat(get(ignorant)).isEqualTo(decided);
-        assertThatThrownBy(() -> get(forgetful)).isInstanceOf(NoResultException.class);
+        // it may ask the others in vain before it has learned the result
+        assertThat(get(forgetful.exceptionally(unknown -> decided))).isEqualTo(decided);
+        until(0, MemberStatus::isReady);
+        assertThat(get(members.get(0).propose(2, "second"))).isEqualTo(decided);
+        assertThat(get(members.get(0).read(1))).contains(get(members.get(1).propose(1, "again")));
+        assertThat(get(members.get(0).read(3))).isEmpty();
         assertThat(decide(3, "third")).startsWith("third");
         assertThat(notices)
                 .contains(

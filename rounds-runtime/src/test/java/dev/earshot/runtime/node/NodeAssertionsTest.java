@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.wire.InstanceSet;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -88,7 +87,7 @@ class NodeAssertionsTest {
 
     @Test
     void a_bar_that_has_not_reached_the_instances() {
-        set(groups(), "barred", InstanceSet.upTo(2));
+        group.get(0).history().orElseThrow().barred().add(2, 2);
 
         assertBreaks("no instance starts in which it may have voted before", () -> group.decide(2, 7));
     }

@@ -70,7 +70,8 @@ class NodeMachineTest {
             assertThat(group.decide(5 - p, 8)).containsExactly(8, 8, 8);
         }
 
-        assertThat(group.decide(1, LAST_INSTANCE, 9)).containsOnly(ABSENT);
+        assertThat(group.get(0).isBarred(1, LAST_INSTANCE)).isTrue();
+        assertThat(group.decide(1, LAST_INSTANCE, 9)).containsExactly(7, 7, 7);
         assertThat(group.notices)
                 .contains("p2 is admitted as a new process: it takes no part in instances up to 2,"
                         + " 4611686018427387895, 4611686018427387904, in which it may have voted");
@@ -86,7 +87,7 @@ class NodeMachineTest {
         group.loseJournal(2);
         group.start(2);
 
-        assertThat(LongStream.range(0, 80)).allMatch(i -> group.get(2).isBarred(epoch + (i << 30)));
+        assertThat(LongStream.range(0, 80)).allMatch(i -> group.get(2).isBarred(0, epoch + (i << 30)));
         assertThat(group.decide(epoch + (80L << 30), 8)).containsExactly(8, 8, 8);
     }
 

@@ -5,6 +5,7 @@ import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class ScriptedGroup {
 
     /** Starts or restarts the members, and lets them meet. */
     void start(int... processes) {
-        startOnWire(2, processes);
+        startOnWire(Wire.LATEST, processes);
     }
 
     void startOnWire(int version, int... processes) {
@@ -182,6 +183,10 @@ final class ScriptedGroup {
             refusals.put(p, String.valueOf(e.getMessage()));
             crash(p);
         }
+    }
+
+    void wake(int p) {
+        due[p] = now;
     }
 
     /** The list gets the reply, when there is one. */

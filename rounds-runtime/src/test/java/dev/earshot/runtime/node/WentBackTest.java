@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.node.ScriptedGroup.Mail;
-import dev.earshot.runtime.wire.Reply;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +54,8 @@ class WentBackTest {
 
         group.loseJournal(0);
         group.start(0, 1);
-        assertThat(group.decide(1, 8)).containsExactly(Reply.Kind.ABSENT, 7, 7);
+        assertThat(group.decide(1, 8)).containsExactly(7, 7, 7);
+        assertThat(group.get(0).isBarred(0, 1)).isTrue();
         assertThat(group.decide(2, 8)).containsExactly(8, 8, 8);
     }
 

@@ -136,7 +136,7 @@ class DecisionStreamsTest {
     }
 
     @Test
-    void a_stream_names_the_instances_from_which_a_restart_without_the_journal_bars_its_member() {
+    void a_stream_delivers_the_instances_from_which_a_restart_without_the_journal_bars_its_member() {
         var own = new AtomicReference<DoubtfulDisk>();
         var sharing = Members.voting().sharingProposals().disk(MemoryDisk::new);
         var proposer = kit.spawn(sharing.create("three", 3, 0));
@@ -151,11 +151,12 @@ class DecisionStreamsTest {
         own.get().failsNext = true;
         Members.propose(kit, proposer, 2, "tea").join();
 
-        assertThatThrownBy(stream.pull().toCompletableFuture()::join)
-                .cause()
-                .isInstanceOfSatisfying(
-                        DecisionGapException.class,
-                        gap -> assertThat(gap.first()).isEqualTo(2));
+        // the new incarnation learns instance 1 again, before or after instance 2
+        var next = stream.pull().toCompletableFuture().join();
+        if (next.orElseThrow().instance() == 1) {
+            next = stream.pull().toCompletableFuture().join();
+        }
+        assertThat(next).contains(new Decision<>(0, 2, "tea"));
     }
 
     @Test

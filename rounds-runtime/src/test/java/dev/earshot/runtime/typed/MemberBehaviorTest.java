@@ -15,6 +15,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
@@ -155,13 +156,53 @@ class MemberBehaviorTest {
     @Test
     void a_member_without_a_journal_does_not_vote_in_what_it_has_forgotten() {
         var members = three(voting());
-        propose(kit, members.get(0), 1, "a").join();
+        String decided = propose(kit, members.get(1), 1, "a").join();
         kit.stop(members.get(0));
 
         var again = spawn(voting(), 3, 0);
+        await(kit, () -> status(kit, again).isReady());
 
-        fails(propose(kit, again, 1, "other"), NoResultException.class);
+        assertThat(status(kit, again).floor()).isOne();
+        assertThat(propose(kit, again, 1, "other").join()).isEqualTo(decided);
+        assertThat(MemberBehavior.decisionsFrom(again, 1).runWith(Sink.head(), kit.system()))
+                .succeedsWithin(Members.LIMIT)
+                .isEqualTo(new Decision<>(0, 1, decided));
         assertThat(propose(kit, again, 2, "b").join()).isIn("b", "joined");
+    }
+
+    private CompletableFuture<Optional<Decision<String>>> read(
+            ActorRef<Command<String, String>> member, long instance) {
+        CompletionStage<Optional<Decision<String>>> read = AskPattern.askWithStatus(
+                member, replyTo -> new MemberBehavior.Read<>(instance, replyTo), Members.LIMIT, kit.scheduler());
+        return read.toCompletableFuture();
+    }
+
+    @Test
+    void a_read_gives_the_decision_or_none_and_proposes_nothing() {
+        var member = alone(SupervisorStrategy.stop());
+
+        assertThat(read(member, 1).join()).contains(new Decision<>(0, 1, "a"));
+        assertThat(read(member, 2).join()).isEmpty();
+        assertThat(propose(kit, member, 2, "b").join()).isEqualTo("b");
+        assertThatThrownBy(read(member, 0)::join)
+                .cause()
+                .hasMessage("cannot read in instance 0; choose an instance number from 1 to 2^62");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_read_of_a_forgotten_decision_fails() {
+        ActorTestKit forgetful = Members.kit("earshot.member.results = 64");
+        try {
+            var member = forgetful.spawn(voting().create("votes", 1, 0));
+            for (int i = 1; i <= 70; i++) {
+                propose(forgetful, member, i, "a").join();
+            }
+
+            fails(read(member, 1), NoResultException.class);
+        } finally {
+            forgetful.shutdownTestKit();
+        }
     }
 
     @Tag("medium")

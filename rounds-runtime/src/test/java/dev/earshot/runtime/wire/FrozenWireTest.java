@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -114,6 +115,26 @@ class FrozenWireTest {
     }
 
     @Test
+    void bars_lookups_and_recaps_of_groups() throws IOException {
+        InstanceBar heard = new InstanceBar();
+        heard.addEverywhere(InstanceSet.upTo(3));
+        heard.add(1, demanded());
+
+        assertThat(parts(4, "bar"))
+                .containsExactly(STAMP, new BarMessage.Request(1), new BarMessage.Page(13, 1, 0, heard));
+        assertThat(parts(4, "lookup"))
+                .containsExactly(
+                        STAMP,
+                        new LookupMessage.Question(5, 1, 301),
+                        new LookupMessage.Answer(5, InstanceState.of(InstanceState.Kind.UNUSED)),
+                        new LookupMessage.Answer(6, InstanceState.of(InstanceState.Kind.RUNNING)),
+                        new LookupMessage.Answer(7, InstanceState.decided("d")),
+                        new LookupMessage.Answer(8, InstanceState.of(InstanceState.Kind.GONE)));
+        assertThat(parts(4, "recap"))
+                .containsExactly(STAMP, new CatchUpMessage.InGroup(1, new CatchUpMessage.Result(301, "d")));
+    }
+
+    @Test
     void greetings() throws IOException {
         Greeting first = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(1, "greeting")));
         Greeting second = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(2, "greeting")));
@@ -123,7 +144,7 @@ class FrozenWireTest {
         assertThat(first.release()).isEmpty();
         assertThat(second.release()).contains("0.2.0");
         assertThat(Greeting.of(1, IDENTITY).text().replaceFirst("release=.*", "release=0.2.0"))
-                .isEqualTo(second.text().replace("wire=2", "wire=3"));
+                .isEqualTo(second.text().replace("wire=2", "wire=4"));
     }
 
     @Test
@@ -140,6 +161,18 @@ class FrozenWireTest {
 
         assertThat(read).containsExactly(INPUT, "question", reply, status);
         assertThat(out.take()).isEqualTo(frozen(1, "answers"));
+    }
+
+    @Test
+    void a_status_holds_the_condition_of_its_member_as_a_negative_silence() {
+        List<MemberStatus> statuses = LongStream.of(0, -2, -3)
+                .mapToObj(
+                        own -> new MemberStatus(true, 1, 2, 3, 4, 5, 6, 7, 8, List.of(new MemberStatus.Peer(own, ""))))
+                .toList();
+
+        assertThat(statuses).extracting(MemberStatus::isReady).containsExactly(true, false, false);
+        assertThat(statuses).extracting(MemberStatus::isLearning).containsExactly(false, true, false);
+        assertThat(statuses).extracting(MemberStatus::isDiskHung).containsExactly(false, false, true);
     }
 
     @Test

@@ -83,6 +83,15 @@ class WireTest {
                 new Frame.Hello(TOKEN, "who", 1, 2, 3),
                 new HelloTrailer(
                         2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
+        InstanceBar heard = new InstanceBar();
+        heard.add(1, InstanceSet.upTo(3));
+        frames.add(frame(List.of(
+                new SenderJournalPosition(-5, 70),
+                new BarMessage.Request(1),
+                new BarMessage.Page(2, 1, 0, heard),
+                new LookupMessage.Question(1, 1, 5),
+                new LookupMessage.Answer(1, InstanceState.decided(VALUE)),
+                new CatchUpMessage.InGroup(1, new CatchUpMessage.Result(5, VALUE)))));
         return frames;
     }
 

@@ -1,0 +1,165 @@
+package dev.earshot.runtime.instances;
+
+import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.wire.BarMessage;
+import dev.earshot.runtime.wire.CatchUpMessage;
+import dev.earshot.runtime.wire.InstanceBar;
+import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.specs.PidSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * The histories of a member's groups. Group 0 can catch up at any time. The others do so only in a new incarnation, a
+ * few at a time, so that an idle group costs no time.
+ */
+public final class GroupHistories {
+    private static final int MOST_LEARNING = 8;
+
+    private final IntFunction<MemberMachine<?>> machines;
+    private final int retained;
+    private final Function<InstanceHistory, DecisionCatchUp> newCatchUp;
+    private final NavigableMap<Integer, InstanceHistory> histories = new TreeMap<>();
+    private final Map<Integer, DecisionCatchUp> catchUps = new HashMap<>();
+    private final InstanceHistory first;
+    private final DecisionCatchUp firstCatchUp;
+
+    /** The groups above 0 that are learning, and those with a message for their next tick. */
+    private final SortedSet<Integer> learning = new TreeSet<>();
+
+    private final SortedSet<Integer> addressed = new TreeSet<>();
+
+    /** Covers what each group has heard of, in few enough runs for a hello. */
+    private final InstanceSet heard = new InstanceSet();
+
+    private InstanceBar bar = new InstanceBar();
+
+    /** @param retained how many results a group retains */
+    public GroupHistories(
+            IntFunction<MemberMachine<?>> machines,
+            int retained,
+            Function<InstanceHistory, DecisionCatchUp> newCatchUp) {
+        this.machines = machines;
+        this.retained = retained;
+        this.newCatchUp = newCatchUp;
+        this.first = new InstanceHistory(0, () -> machines.apply(0), retained);
+        this.firstCatchUp = newCatchUp.apply(first);
+        histories.put(0, first);
+        catchUps.put(0, firstCatchUp);
+    }
+
+    public InstanceHistory of(int group) {
+        return group == 0 ? first : histories.computeIfAbsent(group, this::newHistory);
+    }
+
+    private InstanceHistory newHistory(int group) {
+        InstanceHistory history = new InstanceHistory(group, () -> machines.apply(group), retained);
+        history.bar(bar.of(group));
+        return history;
+    }
+
+    private DecisionCatchUp catchUp(int group) {
+        return catchUps.computeIfAbsent(group, any -> newCatchUp.apply(of(group)));
+    }
+
+    /**
+     * Bars the instances, and begins to learn their results. Call this once.
+     *
+     * @param cover numbers that cover the bar of each group
+     */
+    public void admit(InstanceBar barred, InstanceSet cover) {
+        bar = barred;
+        heard.addAll(cover);
+        histories.forEach((group, history) -> history.bar(barred.of(group)));
+        learnBarred(0);
+        barred.groups().forEach(this::learnBarred);
+    }
+
+    /** The member is to learn the results of the group's barred instances. */
+    public void learnBarred(int group) {
+        InstanceHistory history = of(group);
+        history.learning = history.barred.runs() > 0;
+        if (history.learning && group > 0) {
+            learning.add(group);
+        }
+    }
+
+    /** From now on the member asks its peers for all results of group 0 that it has missed. */
+    public void learnMissed() {
+        firstCatchUp.start();
+    }
+
+    /** Whether a peer may still be able to tell the result of a barred instance of some group. */
+    public boolean isLearning() {
+        return first.learning || !learning.isEmpty();
+    }
+
+    /** These instances have started here, or their results were learned. */
+    public void started(int group, long from, long to) {
+        heard.add(from, to);
+        of(group).started(from, to);
+    }
+
+    /** A peer's message has named the instance. */
+    public void named(InstanceHistory history, long instance) {
+        heard.add(instance, instance);
+        history.heardOf(instance, instance);
+    }
+
+    /** Numbers that cover the instances of all groups that have started here, are barred, or were named. */
+    public InstanceSet heard() {
+        return heard;
+    }
+
+    /** The instances that it has heard of, in as many groups from this one on as fit in a frame. */
+    public BarMessage.Page page(long incarnation, int firstGroup) {
+        InstanceBar page = new InstanceBar();
+        page.addEverywhere(bar.everywhere());
+        int room = InstanceBar.MOST_RUNS + 1;
+        for (InstanceHistory history : histories.tailMap(firstGroup).values()) {
+            // the number of a group counts as a run
+            room -= history.heard.runs() + 1;
+            if (room < 0) {
+                return new BarMessage.Page(incarnation, firstGroup, history.group, page);
+            }
+            page.add(history.group, history.heard);
+        }
+        return new BarMessage.Page(incarnation, firstGroup, 0, page);
+    }
+
+    public void receive(int from, CatchUpMessage message) {
+        if (message instanceof CatchUpMessage.InGroup wrapped) {
+            addressed.add(wrapped.group());
+            catchUp(wrapped.group()).receive(from, wrapped.message());
+        } else {
+            firstCatchUp.receive(from, message);
+        }
+    }
+
+    /** Call this after the proposals of a turn, so that learned instances take no place from them. */
+    public void tick(PidSet suspected, long now) {
+        firstCatchUp.tick(suspected, now);
+        if (addressed.isEmpty() && learning.isEmpty()) {
+            return;
+        }
+        addressed.forEach(group -> catchUp(group).tick(suspected, now));
+        addressed.clear();
+        int places = MOST_LEARNING;
+        for (Iterator<Integer> groups = learning.iterator(); places > 0 && groups.hasNext(); ) {
+            int group = groups.next();
+            catchUp(group).tick(suspected, now);
+            if (of(group).learning) {
+                places--;
+            } else {
+                groups.remove();
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.earshot.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.runtime.wire.InstanceState;
+import dev.earshot.runtime.wire.InstanceState.Kind;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyCounting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class ReadTest {
+    private final ScriptedGroup group = new ScriptedGroup();
+
+    private List<InstanceState> read(int p, int inGroup, long instance, int millis) {
+        List<InstanceState> states = new ArrayList<>();
+        group.get(p).begin();
+        group.get(p).read(inGroup, instance, states::add);
+        group.wake(p);
+        group.run(millis);
+        return states;
+    }
+
+    @Test
+    void a_member_that_has_missed_a_decision_reads_it_from_a_peer_and_keeps_it() {
+        group.start(0, 1, 2);
+        group.crash(2);
+        group.decide(1, 5, 7);
+        group.run(30_000);
+        group.start(2);
+
+        assertThat(read(2, 1, 5, 5)).containsExactly(InstanceState.decided(7));
+        group.start(2);
+        assertThat(group.get(2).results()).containsExactly(new Decision<>(1, 5, 7));
+    }
+
+    @Test
+    void a_read_starts_nothing_even_where_members_join_and_share() {
+        group.joining = instance -> 9;
+        group.sharesInputs = true;
+        group.start(0, 1, 2);
+
+        assertThat(read(0, 0, 1, 5)).containsExactly(InstanceState.of(Kind.UNUSED));
+        group.run(2000);
+
+        assertThat(group.get(1).status().highest()).isZero();
+        assertThat(group.decide(1, 7)).containsExactly(7, 7, 7);
+    }
+
+    @Test
+    void a_decision_that_the_peers_have_forgotten_is_gone_and_not_unused() {
+        group.start(0, 1, 2);
+        group.crash(2);
+        group.run(3000);
+        LongStream.rangeClosed(1, 80).forEach(i -> group.decide(i, 7));
+        group.run(30_000);
+        group.start(2);
+
+        assertThat(read(2, 0, 1, 5)).containsExactly(InstanceState.of(Kind.GONE));
+    }
+
+    @Test
+    void a_lost_question_is_repeated_and_a_peer_behind_a_cut_link_is_awaited_for_two_seconds() {
+        group.start(0, 1, 2);
+        group.lost = mail -> true;
+        List<InstanceState> repeated = read(0, 0, 1, 5);
+        group.lost = mail -> false;
+        group.run(600);
+        assertThat(repeated).hasSize(1);
+
+        group.lost = mail -> mail.from() + mail.to() == 1;
+        List<InstanceState> cut = read(0, 0, 1, 1900);
+        assertThat(cut).isEmpty();
+        group.run(700);
+        assertThat(cut).containsExactly(InstanceState.of(Kind.UNUSED));
+    }
+
+    @Test
+    void a_read_waits_for_the_admission() {
+        group.start(0, 1, 2);
+        group.decide(1, 7);
+        group.crash(1);
+        group.loseJournal(0);
+        group.start(0);
+        List<InstanceState> early = read(0, 0, 1, 3000);
+        assertThat(early).isEmpty();
+
+        group.start(1);
+        group.run(1000);
+
+        assertThat(early).containsExactly(InstanceState.decided(7));
+    }
+
+    @Test
+    void where_results_are_not_told_a_member_reads_only_its_own() {
+        group.blueprint = new GroupDefinition<>(
+                "test", 3, 1, Protocol.of(() -> new ToyCounting(ToyCounting.Place.NOWHERE)), Integer.class, false);
+        group.start(0, 1, 2);
+        group.propose(0, 0, 1, 7);
+        group.run(3000);
+
+        assertThat(read(0, 0, 1, 0)).extracting(InstanceState::kind).containsExactly(Kind.DECIDED);
+        assertThat(read(1, 0, 1, 0)).containsExactly(InstanceState.of(Kind.UNUSED));
+    }
+}
