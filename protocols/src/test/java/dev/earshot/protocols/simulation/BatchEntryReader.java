@@ -93,6 +93,8 @@ final class BatchEntryReader {
             } else if (part instanceof HelloTrailer trailer) {
                 text.add("journal at " + trailer.journal() + ", remembers " + trailer.remembered() + ", confirms "
                         + trailer.confirmed().map(Object::toString).orElse("nothing"));
+            } else {
+                text.add(part.getClass().getSimpleName());
             }
         }
         return text.toString();

@@ -5,6 +5,7 @@ import static dev.earshot.protocols.simulation.VirtualEventQueue.MILLISECOND;
 import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.protocols.simulation.Violation.Check;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
 import java.util.ArrayList;
@@ -18,11 +19,15 @@ final class Clients {
 
     private final World world;
     private final List<Name> proposed = new ArrayList<>();
+    /** Reads do not shift the proposals and faults of a seed. */
+    private final SeededRandom readerDice;
+
     private long lastNumber;
     private boolean stopped;
 
     Clients(World world) {
         this.world = world;
+        this.readerDice = new SeededRandom(world.scenario.latency());
     }
 
     /** The instances that clients have proposed, in that order. */
@@ -47,6 +52,9 @@ final class Clients {
     }
 
     void act() {
+        if (!proposed.isEmpty() && readerDice.oneIn(3)) {
+            read(readerDice.among(world.hosts), readerDice.among(proposed), state -> {});
+        }
         if (!proposed.isEmpty() && world.dice.oneIn(4)) {
             // mostly a recent one, which may still be open
             int age = (int) world.dice.spread(1, proposed.size());
@@ -110,6 +118,21 @@ final class Clients {
             answered[0] = true;
             world.safety.outcome(host.index, reply);
             then.accept(reply);
+        });
+    }
+
+    void read(Host host, Name name, Consumer<InstanceState> then) {
+        boolean[] answered = {false};
+        host.read(name, state -> {
+            world.transcript.say(() -> "p" + host.index + " reads " + name + ": " + Coverage.name(state.kind()));
+            if (answered[0]) {
+                world.safety.fail(Check.REPLIES, "a read of " + name + " gets the extra reply " + state);
+            }
+            answered[0] = true;
+            if (state.result() != null) {
+                world.safety.read(host.index, name, state.result());
+            }
+            then.accept(state);
         });
     }
 

@@ -50,6 +50,9 @@ final class Coverage {
         ABANDONED_INSTANCE,
         EVICTED_RESULT,
         LEARNED_RESULT,
+        READ_RESULT,
+        /** A new incarnation was ready, and had a result that a peer had told before. */
+        RESULT_KEPT_ACROSS_LOST_JOURNAL,
         FORWARDED_INPUT,
         JOINED_INSTANCE,
         RESULT_IN_LATER_GROUP,

@@ -15,8 +15,15 @@ final class History {
         /** By round and receiver. */
         final Map<Long, Sent> messages = new HashMap<>();
 
+        /** When it first sent. */
+        final long since;
+
         int round;
         int start;
+
+        Voice(long since) {
+            this.since = since;
+        }
     }
 
     final Name name;
@@ -32,11 +39,16 @@ final class History {
     int told;
     /** Those that must be silent, since an earlier incarnation may have voted. */
     int barred;
+    /** By member: the peers that had told the value when it lost its journal, and have kept theirs. */
+    final int[] sources;
+    /** Whether a full member has left it after a peer had not joined for long. */
+    boolean hasGivenWay;
 
     History(Name name, int n, long since) {
         this.name = name;
         this.since = since;
         this.voices = new Voice[n];
+        this.sources = new int[n];
     }
 
     boolean hasTold(int member) {

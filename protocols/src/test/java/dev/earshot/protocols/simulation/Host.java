@@ -9,6 +9,7 @@ import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class Host implements NodePorts {
 
     private final World world;
     private final List<Request> requests = new ArrayList<>();
+    private final List<Consumer<NodeMachine<?>>> reads = new ArrayList<>();
     private final List<Packet> unread = new ArrayList<>();
     private final Runnable wake = this::wake;
     /** Null while the member is down. */
@@ -73,11 +75,12 @@ final class Host implements NodePorts {
 
     /** Whether it is admitted, and has heard from all others since this time. */
     boolean isLinkedSince(long time) {
-        if (status == null || !status.isReady()) {
+        if (status == null || !status.admitted()) {
             return false;
         }
-        for (MemberStatus.Peer peer : status.peers()) {
-            if (statusTime - peer.silentMillis() * VirtualEventQueue.MILLISECOND < time) {
+        for (int q = 0; q < world.n; q++) {
+            long silence = q == index ? 0 : status.peers().get(q).silentMillis();
+            if (silence < 0 || statusTime - silence * VirtualEventQueue.MILLISECOND < time) {
                 return false;
             }
         }
@@ -94,7 +97,8 @@ final class Host implements NodePorts {
                 Scenario.RESULTS,
                 scenario.intakeBytes(),
                 scenario.fileBytes(),
-                scenario.joining() ? world.clients::joiningInput : null);
+                scenario.joining() ? world.clients::joiningInput : null,
+                world.deployment.sharing());
         starts++;
         origin = world.dice.between(-(1L << 60), 1L << 60);
         clock = Math.max(clock, world.agenda.now());
@@ -104,9 +108,10 @@ final class Host implements NodePorts {
         if (!upgraded && world.dice.oneIn(3)) {
             upgraded = true;
             world.count(Path.UPGRADE);
-            say("speaks wire 2 from now on");
+            say("speaks the latest wire from now on");
         }
-        GroupDefinition<?> blueprint = upgraded ? world.blueprint : world.blueprint.speaking(1);
+        GroupDefinition<?> blueprint =
+                upgraded ? world.blueprint : world.blueprint.speaking(world.deployment.oldWire());
         guarded(() -> {
             machine = new NodeMachine<>(
                     blueprint, settings, scenario.journals() ? disk : null, world.dice.split(), this, null);
@@ -122,6 +127,7 @@ final class Host implements NodePorts {
         status = null;
         nextTurn = NEVER;
         requests.clear();
+        reads.clear();
         unread.clear();
         world.witnesses.stopped(index);
     }
@@ -145,6 +151,14 @@ final class Host implements NodePorts {
     void request(Frame.Input input, Consumer<Reply> asker) {
         if (machine != null) {
             requests.add(new Request(input, asker));
+            turnAt(world.agenda.now());
+        }
+    }
+
+    /** A member that is down does not get it. */
+    void read(Name name, Consumer<InstanceState> reader) {
+        if (machine != null) {
+            reads.add(it -> it.read(name.group(), name.number(), reader));
             turnAt(world.agenda.now());
         }
     }
@@ -174,6 +188,8 @@ final class Host implements NodePorts {
             machine.request(request.input(), reply -> replied(request, reply));
         }
         requests.clear();
+        reads.forEach(read -> read.accept(machine));
+        reads.clear();
         long next = machine.finish() - origin;
         MemberStatus before = status;
         status = machine.status();

@@ -28,21 +28,21 @@ public final class PlantedBugSearch {
         PlantedMemberBug bug = PlantedMemberBug.valueOf(plant);
         Check wanted = Check.valueOf(check);
         long others = wanted == Check.INVARIANT ? 0 : 1L << NO_ASSERTIONS;
-        return Scenario.seeds(bug::isLikelyIn)
+        return bug.likelySeeds()
                 .limit(MOST_RUNS)
-                .mapToObj(seed -> run(seed, wanted, others | (1L << bug.ordinal()))
+                .mapToObj(seed -> run(bug.story, seed, wanted, others | (1L << bug.ordinal()))
                         .filter(violation -> violation.check == wanted
-                                && run(seed, wanted, others).isEmpty())
+                                && run(bug.story, seed, wanted, others).isEmpty())
                         .map(violation -> "seed " + seed + " violates " + violation.getMessage()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<Violation> run(long seed, Check check, long on) {
+    private static Optional<Violation> run(Story story, long seed, Check check, long on) {
         switches = on;
-        World world = new World(seed, new Coverage(), null);
+        World world = story.world(seed, new Coverage(), null);
         world.safety.checkOnly(check);
-        return Simulation.run(world, seed);
+        return Simulation.run(story, world, seed);
     }
 
     /** The transcript of a seed with all switches off. */

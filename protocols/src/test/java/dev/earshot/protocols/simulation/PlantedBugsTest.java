@@ -17,9 +17,22 @@ class PlantedBugsTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"ONE_ANSWER_ENDS_LEARNING", "JOINED_INSTANCE_GIVES_WAY"})
     void a_bug_is_caught_without_the_assertions_of_the_member(PlantedMemberBug plant)
             throws ReflectiveOperationException {
+        assertCaught(plant);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @EnumSource(names = {"ONE_ANSWER_ENDS_LEARNING", "JOINED_INSTANCE_GIVES_WAY"})
+    void so_is_one_that_takes_many_seeds(PlantedMemberBug plant) throws ReflectiveOperationException {
+        assertCaught(plant);
+    }
+
+    private static void assertCaught(PlantedMemberBug plant) throws ReflectiveOperationException {
         assertThat((Optional<?>) MEMBERS.hunt("catches", plant.name(), plant.check.name()))
                 .isPresent();
     }

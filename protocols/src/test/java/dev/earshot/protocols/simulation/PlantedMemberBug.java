@@ -8,6 +8,7 @@ import static dev.earshot.protocols.simulation.BytecodeEdit.skipsStore;
 
 import dev.earshot.protocols.simulation.Violation.Check;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** A bug to plant in a member: where, which change, which check must catch it, and the faults that bring it out. */
 @SuppressWarnings("ImmutableEnumChecker")
@@ -17,7 +18,7 @@ enum PlantedMemberBug {
     NEW_INCARNATION_IGNORES_ITS_BAR("node/Groups", "bar", callGives("runs", 0), Check.AGREEMENT, Fault.LOST_JOURNAL),
     ONE_PEER_ADMITS(
             "wire/PeerAdmission",
-            "accepted",
+            "admitIfComplete",
             callGives("allMatch", true),
             Check.SOUND_MEMBER_STOPPED,
             Fault.LOST_JOURNAL,
@@ -34,6 +35,30 @@ enum PlantedMemberBug {
     STRANGER_GETS_NO_ANSWER("wire/PeerAdmission", "hello", skipsStore("answer"), Check.LINKING),
     BAR_COVERS_ALL_LOWER_NUMBERS(
             "node/Groups", "bar", callGives("first", 1L), Check.PROGRESS, Fault.HUGE_NUMBER, Fault.LOST_JOURNAL),
+
+    // the exact bar
+    PAGES_ARE_NOT_AWAITED("wire/BarCollector", "isComplete", returns(true), Check.FLOOR, Story.REPLACED_DISKS),
+    DEMAND_WITHOUT_PAGES_IS_DROPPED(
+            "wire/BarCollector", "barWhole", skipsCall("addEverywhere"), Check.FLOOR, Story.REPLACED_DISKS),
+    BAR_IS_NOT_PASSED_ON("instances/InstanceHistory", "bar", skipsCall("heardOf"), Check.FLOOR, Story.REPLACED_DISKS),
+    BAR_IS_NOT_STORED("journal/JournalState", "read", skipsStore("bar"), Check.PROGRESS, Story.REPLACED_DISKS),
+    STORED_BAR_IS_EMPTY("wire/PeerAdmission", "<init>", skipsCall("addEverywhere"), Check.FLOOR, Story.REPLACED_DISKS),
+
+    // learning and reading
+    READY_WHILE_LEARNING("node/NodeMachine", "isLearning", returns(false), Check.RETENTION, Story.REPLACED_DISKS),
+    ONE_ANSWER_ENDS_LEARNING(
+            "instances/DecisionCatchUp",
+            "goesOnLearning",
+            callGives("anyMatch", false),
+            Check.RETENTION,
+            Story.REPLACED_DISKS),
+    ONLY_GROUP_0_LEARNS(
+            "instances/GroupHistories", "learnBarred", callGives("add", false), Check.RETENTION, Story.REPLACED_DISKS),
+    FORBIDDEN_RESULT_IS_LEARNED("node/Groups", "<init>", callGives("tells", true), Check.TELLING, Story.REPLACED_DISKS),
+    WORD_OF_A_LIAR_IS_LEARNED(
+            "node/Groups", "<init>", callGives("isAltered", false), Check.TELLING, Story.REPLACED_DISKS),
+    READ_LEARNS_A_RUNNING_INSTANCE(
+            "instances/DecisionReads", "conclude", callGives("isKnown", false), Check.INVARIANT, Fault.LOSS),
 
     // a journal that went back
     ANY_JOURNAL_IS_CONFIRMED(
@@ -82,6 +107,11 @@ enum PlantedMemberBug {
             Fault.OVERLOAD,
             Fault.LOST_JOURNAL),
 
+    LONE_INSTANCE_STAYS(
+            "instances/UnjoinedInstances", "isUnjoined", returns(false), Check.PROGRESS, Story.LONE_PROPOSALS),
+    JOINED_INSTANCE_GIVES_WAY(
+            "instances/UnjoinedInstances", "isUnjoined", returns(true), Check.PROGRESS, Story.LONE_PROPOSALS),
+
     // the input of an instance
     INPUT_IS_MIXED_UP("node/Groups", "start", fieldGives("input", "another input"), Check.VALIDITY);
 
@@ -91,14 +121,24 @@ enum PlantedMemberBug {
     final String method;
     final BytecodeEdit edit;
     final Check check;
+    final Story story;
     private final List<Fault> faults;
 
     PlantedMemberBug(String owner, String method, BytecodeEdit edit, Check check, Fault... faults) {
+        this(owner, method, edit, check, Story.MIXED, faults);
+    }
+
+    PlantedMemberBug(String owner, String method, BytecodeEdit edit, Check check, Story story, Fault... faults) {
+        this.story = story;
         this.owner = owner;
         this.method = method;
         this.edit = edit;
         this.check = check;
         this.faults = List.of(faults);
+    }
+
+    LongStream likelySeeds() {
+        return story == Story.MIXED ? Scenario.seeds(this::isLikelyIn) : LongStream.iterate(0, seed -> seed + 1);
     }
 
     /** Whether the scenario has the faults that bring the bug out, and few others. */

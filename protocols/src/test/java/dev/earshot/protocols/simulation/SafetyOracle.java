@@ -9,20 +9,29 @@ import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Checks every frame, reply and status against all that came before. It sees only what leaves a member. */
 final class SafetyOracle {
+    /** A full member leaves an instance no earlier for want of others. */
+    private static final long UNJOINED = 10 * VirtualEventQueue.SECOND;
+
     private final World world;
     private final Map<Name, History> histories = new LinkedHashMap<>();
     private boolean suspended;
     private Check only;
     private long lastExhausted = -1;
+    /** The members that have lost their journals and have not been ready since, and those that have ever been full. */
+    private int learning;
+
+    private int everFull;
 
     SafetyOracle(World world) {
         this.world = world;
@@ -83,10 +92,32 @@ final class SafetyOracle {
             } else if (history.voices[member] != null) {
                 world.count(Path.ABANDONED_INSTANCE);
             }
+            history.hasGivenWay |= (everFull & (1 << member)) != 0 && isUnjoined(history, member);
         }
     }
 
+    private boolean isUnjoined(History history, int member) {
+        long late = history.since + UNJOINED;
+        return world.agenda.now() >= late
+                && IntStream.range(0, world.n)
+                        .anyMatch(q -> q != member && (history.voices[q] == null || history.voices[q].since >= late));
+    }
+
+    /** The result of a read need not be in the reader's journal. */
+    void read(int member, Name name, Object value) {
+        world.count(Path.READ_RESULT);
+        agrees(member, history(name.group(), name.number()), value);
+    }
+
     private void told(int member, History history, Object value) {
+        agrees(member, history, value);
+        history.told |= world.operator.isStale(member) ? 0 : 1 << member;
+    }
+
+    private void agrees(int member, History history, Object value) {
+        if (world.deployment.trust() != Deployment.Trust.ONE_WORD && (history.barred & (1 << member)) != 0) {
+            fail(Check.TELLING, tells(member, history, value) + ", in which it took no part");
+        }
         if (history.value == null) {
             if (!history.inputs.contains(value)) {
                 fail(Check.VALIDITY, tells(member, history, value) + ", which nobody has proposed for it");
@@ -103,7 +134,6 @@ final class SafetyOracle {
                     tells(member, history, value) + ", and p" + history.teller + " has told "
                             + BatchEntryReader.show(history.value));
         }
-        history.told |= world.operator.isStale(member) ? 0 : 1 << member;
     }
 
     private static String tells(int member, History history, Object value) {
@@ -165,7 +195,7 @@ final class SafetyOracle {
                     "the new p" + member + " takes part in " + history.name + ", where the old one may have voted");
         }
         if (history.voices[member] == null) {
-            history.voices[member] = new Voice();
+            history.voices[member] = new Voice(world.agenda.now());
         }
         Voice voice = history.voices[member];
         // a waiting algorithm repeats earlier rounds for those that lag
@@ -198,9 +228,30 @@ final class SafetyOracle {
     void lostJournal(int member) {
         int peers = world.witnesses.whoHasMet(member);
         for (History history : histories.values()) {
-            history.barred |= (history.speakers() & peers) == 0 ? 0 : 1 << member;
+            history.barred |= ((history.speakers() | history.barred) & peers) == 0 ? 0 : 1 << member;
             history.voices[member] = null;
             history.told &= ~(1 << member);
+            Arrays.setAll(history.sources, q -> history.sources[q] & ~(1 << member));
+            history.sources[member] = history.told & peers;
+        }
+        learning |= 1 << member;
+    }
+
+    /** Whether a new incarnation can learn the instance's result from a peer that has told it. */
+    boolean isLearnable(Name name) {
+        boolean isAsked = !world.scenario.upgrading() || (world.deployment.oldWire() >= 3 && name.group() == 0);
+        return isAsked && world.deployment.trust() == Deployment.Trust.ONE_WORD && !mayBeEvicted(name);
+    }
+
+    private void checkRetention(int member) {
+        for (History history : histories.values()) {
+            if (history.sources[member] == 0 || !isLearnable(history.name)) {
+                continue;
+            }
+            if (!history.hasTold(member)) {
+                fail(Check.RETENTION, "the new p" + member + " is ready without the result of " + history.name);
+            }
+            world.count(Path.RESULT_KEPT_ACROSS_LOST_JOURNAL);
         }
     }
 
@@ -218,6 +269,11 @@ final class SafetyOracle {
                             + " live ones and " + early + " early messages, and most-instances is " + most);
         }
         held(status.undecided() + outcomes);
+        everFull |= status.undecided() + outcomes >= most ? 1 << member : 0;
+        if ((learning & (1 << member)) != 0 && status.isReady() && !world.operator.isStale(member)) {
+            learning &= ~(1 << member);
+            checkRetention(member);
+        }
     }
 
     /** Some member has had this many undecided instances, or fewer. */
@@ -235,14 +291,15 @@ final class SafetyOracle {
      * at a full member, or its result was evicted.
      */
     boolean mayBeAbsent(Name name) {
-        return histories.get(name).since <= lastExhausted || mayBeBarred(name.number()) || mayBeEvicted(name);
+        History history = histories.get(name);
+        return history.since <= lastExhausted || history.hasGivenWay || mayBeBarred(name) || mayBeEvicted(name);
     }
 
-    /** A bar holds in all groups, and on wire 1 also for all lower numbers. */
-    private boolean mayBeBarred(long number) {
+    /** On wire 1, a bar holds in all groups and for all lower numbers. */
+    private boolean mayBeBarred(Name name) {
         return histories.values().stream()
                 .filter(it -> it.since < world.operator.lastNewIncarnation())
-                .anyMatch(it -> world.scenario.upgrading() ? it.name.number() >= number : it.name.number() == number);
+                .anyMatch(it -> world.scenario.upgrading() ? it.name.number() >= name.number() : it.name.equals(name));
     }
 
     void busy(int member, MemberStatus status) {

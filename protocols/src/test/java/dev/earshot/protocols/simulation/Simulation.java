@@ -5,7 +5,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs seeds. With one argument it prints the transcript of that seed. With two, FIRST and COUNT, it runs that range,
- * and prints each violation and the coverage. The exit code is 1 after a violation.
+ * and prints each violation and the coverage. The exit code is 1 after a violation. The property {@code story} names a
+ * {@link Story}.
  */
 public final class Simulation {
     private static final int MOST_REPORTED = 20;
@@ -14,24 +15,17 @@ public final class Simulation {
 
     /** @param reader gets the transcript; null for none */
     static Optional<Violation> run(long seed, Coverage coverage, Consumer<String> reader) {
-        return run(new World(seed, coverage, reader), seed);
+        return run(Story.MIXED, seed, coverage, reader);
     }
 
-    static Optional<Violation> run(World world, long seed) {
-        world.transcript.say(() -> "seed " + seed + ": " + world.scenario);
+    static Optional<Violation> run(Story story, long seed, Coverage coverage, Consumer<String> reader) {
+        return run(story, story.world(seed, coverage, reader), seed);
+    }
+
+    static Optional<Violation> run(Story story, World world, long seed) {
+        world.transcript.say(() -> "seed " + seed + ": " + world.scenario + ", " + world.deployment);
         try {
-            Nemesis nemesis = new Nemesis(world);
-            nemesis.begin();
-            while (!nemesis.isOver() && !world.operator.isFinished()) {
-                world.agenda.step(Long.MAX_VALUE);
-            }
-            if (!world.operator.isFinished()) {
-                new ProgressOracle(world).check();
-            }
-            if (!world.operator.isFinished() && world.scenario.journals()) {
-                // a start shows what the journal holds, and so puts the results of the whole run to the test
-                world.operator.restart(world.dice.among(world.hosts));
-            }
+            story.play(world);
             world.transcript.end();
             return Optional.empty();
         } catch (Violation violation) {
@@ -49,8 +43,12 @@ public final class Simulation {
         System.exit((args.length == 1 ? replay(first) : runRange(first, Long.parseLong(args[1]))) ? 0 : 1);
     }
 
+    private static Story chosenStory() {
+        return Story.valueOf(System.getProperty("story", Story.MIXED.name()));
+    }
+
     private static boolean replay(long seed) {
-        Optional<Violation> violation = run(seed, new Coverage(), System.out::println);
+        Optional<Violation> violation = run(chosenStory(), seed, new Coverage(), System.out::println);
         violation.map(Throwable::getCause).ifPresent(cause -> cause.printStackTrace(System.out));
         return violation.isEmpty();
     }
@@ -60,7 +58,7 @@ public final class Simulation {
         long seed = first;
         int failed = 0;
         for (; seed < first + count && failed < MOST_REPORTED; seed++) {
-            Optional<Violation> violation = run(seed, coverage, null);
+            Optional<Violation> violation = run(chosenStory(), seed, coverage, null);
             if (violation.isPresent()) {
                 failed++;
                 System.out.println(

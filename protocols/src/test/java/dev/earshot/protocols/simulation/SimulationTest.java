@@ -12,11 +12,17 @@ import org.junit.jupiter.api.Test;
 /** Whole members stay safe under all faults, and make progress once the faults end. */
 class SimulationTest {
     private static final int SEEDS = 200;
+    private static final int STORIES = 20;
 
     private static void run(LongStream seeds, Coverage coverage) {
-        seeds.forEach(seed -> Simulation.run(seed, coverage, null).ifPresent(violation -> {
+        run(Story.MIXED, seeds, coverage);
+    }
+
+    private static void run(Story story, LongStream seeds, Coverage coverage) {
+        seeds.forEach(seed -> Simulation.run(story, seed, coverage, null).ifPresent(violation -> {
             throw new AssertionError(
-                    "seed " + seed + " violates " + violation.getMessage() + "; docs/testing.md says how to replay it",
+                    "seed " + seed + " of " + story + " violates " + violation.getMessage()
+                            + "; docs/testing.md says how to replay it",
                     violation);
         }));
     }
@@ -43,7 +49,7 @@ class SimulationTest {
 
         run(LongStream.range(0, SEEDS), coverage);
         run(first(2, it -> hasMainly(Fault.LONG_PARTITION, it)), coverage);
-        run(first(10, it -> hasMainly(Fault.RESTORED_BACKUP, it) && it.n() == 3), coverage);
+        run(first(20, it -> hasMainly(Fault.RESTORED_BACKUP, it) && it.n() == 3), coverage);
         run(
                 first(
                         2,
@@ -57,6 +63,33 @@ class SimulationTest {
                 .hasEntrySatisfying(
                         "decided instance", times -> assertThat(times).isGreaterThan(4L * SEEDS))
                 .hasEntrySatisfying("start", times -> assertThat(times).isGreaterThan(4L * SEEDS));
+    }
+
+    @Tag("medium")
+    @Test
+    void no_result_is_lost_and_no_free_number_barred_when_each_disk_is_replaced() {
+        Coverage coverage = new Coverage();
+
+        run(Story.REPLACED_DISKS, LongStream.range(0, STORIES), coverage);
+
+        assertThat(coverage.counts().get("result kept across lost journal")).isGreaterThan(4L * STORIES);
+    }
+
+    @Tag("medium")
+    @Test
+    void lone_proposals_give_way_and_others_outlast_an_outage() {
+        Coverage coverage = new Coverage();
+
+        run(Story.LONE_PROPOSALS, LongStream.range(0, STORIES), coverage);
+
+        assertThat(coverage.counts().get("abandoned instance")).isPositive();
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_thousand_more_seeds_of_each_story_pass() {
+        run(Story.REPLACED_DISKS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
+        run(Story.LONE_PROPOSALS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
     }
 
     @Test

@@ -15,6 +15,10 @@ final class Violation extends AssertionError {
         EQUIVOCATION,
         /** A new incarnation is silent in the instances that the others had seen. */
         FLOOR,
+        /** A new incarnation that is ready has the results that its peers had told, and retain. */
+        RETENTION,
+        /** Where one peer's word is not enough, a member has no result of an instance in which it took no part. */
+        TELLING,
         /** A journal that is retired, or went back, is refused. */
         STALE_JOURNAL,
         /** A member stops only if its disk fails or its journal is bad. */

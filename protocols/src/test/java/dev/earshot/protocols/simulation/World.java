@@ -11,6 +11,7 @@ import java.util.function.Function;
 final class World {
     final SeededRandom dice;
     final Scenario scenario;
+    final Deployment deployment;
     final int n;
     final GroupDefinition<?> blueprint;
     final VirtualEventQueue agenda = new VirtualEventQueue();
@@ -28,10 +29,15 @@ final class World {
     }
 
     World(SeededRandom dice, Function<SeededRandom, Scenario> drawn, Coverage coverage, Consumer<String> reader) {
+        this(dice, drawn.apply(dice), Deployment.USUAL, coverage, reader);
+    }
+
+    World(SeededRandom dice, Scenario scenario, Deployment deployment, Coverage coverage, Consumer<String> reader) {
         this.dice = dice;
-        this.scenario = drawn.apply(dice);
+        this.scenario = scenario;
+        this.deployment = deployment;
         this.n = scenario.n();
-        this.blueprint = scenario.algorithm().blueprint(n, scenario.groups(), scenario.values());
+        this.blueprint = deployment.blueprint(scenario);
         this.coverage = coverage;
         this.transcript = new Transcript(agenda, reader);
         this.safety = new SafetyOracle(this);

@@ -1,0 +1,52 @@
+package dev.earshot.protocols.simulation;
+
+import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.runtime.node.GroupDefinition;
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The settings of a group that only some {@linkplain Story stories} vary.
+ *
+ * @param oldWire what members speak before their upgrade
+ * @param sharing whether members share their inputs
+ */
+record Deployment(int oldWire, boolean sharing, Trust trust) {
+    static final Deployment USUAL = new Deployment(1, false, Trust.ONE_WORD);
+
+    /** Whose word a member may take for a result. With the last two, the algorithm is OneThirdRule with other claims. */
+    enum Trust {
+        ONE_WORD,
+        TELLING_IS_FORBIDDEN,
+        ONE_MAY_LIE
+    }
+
+    private record Key(Trust trust, int n, int groups) {}
+
+    private static final Map<Key, GroupDefinition<?>> BLUEPRINTS = new HashMap<>();
+
+    GroupDefinition<?> blueprint(Scenario scenario) {
+        if (trust == Trust.ONE_WORD) {
+            return scenario.algorithm().blueprint(scenario.n(), scenario.groups(), scenario.values());
+        }
+        return BLUEPRINTS.computeIfAbsent(
+                new Key(trust, scenario.n(), scenario.groups()),
+                key -> new GroupDefinition<>("simulated", key.n(), key.groups(), distrustful(), Integer.class, false));
+    }
+
+    private Protocol<OneThirdRule<Integer>> distrustful() {
+        return Protocol.of(OneThirdRule<Integer>::new, spec -> {
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+            if (trust == Trust.ONE_MAY_LIE) {
+                spec.assume(ValueFaults.onlyFirstLie(p -> 1));
+                spec.allowTelling();
+            } else {
+                spec.forbidTelling();
+            }
+        });
+    }
+}
