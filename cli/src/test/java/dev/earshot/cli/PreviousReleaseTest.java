@@ -8,6 +8,9 @@ import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.client.Client;
+import dev.earshot.runtime.client.Contact;
+import dev.earshot.runtime.node.Member;
+import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
@@ -23,7 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,10 +63,7 @@ class PreviousReleaseTest {
 
     @Test
     void its_members_are_replaced_one_at_a_time_under_load_and_its_clients_go_on() throws Exception {
-        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
-        assertThat(Path.of(PREVIOUS))
-                .as("-Dprevious.jar; .ci/previous-release builds it")
-                .isRegularFile();
+        requirePrevious();
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 3, "protocol = LastVoting\ntls {}"));
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         String upgraded = recompiled() + File.pathSeparator + CLASS_PATH;
@@ -97,6 +99,88 @@ class PreviousReleaseTest {
             assertThat(said("old-p" + p)).doesNotContain("does not fit", "meets a new", "give all members");
         }
         System.out.println(decided.size() + " instances kept their results");
+    }
+
+    private static void requirePrevious() {
+        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
+        assertThat(Path.of(PREVIOUS))
+                .as("-Dprevious.jar; .ci/previous-release builds it")
+                .isRegularFile();
+    }
+
+    @Test
+    void the_disks_of_a_group_with_both_releases_are_replaced_and_no_result_is_lost() throws Exception {
+        requirePrevious();
+        GroupConfig group = GroupConfig.read(Loopback.write(folder, 2, "protocol = LastVoting"));
+        Process old = earshot(OWN_JDK, PREVIOUS, "old", "node", "group.conf", "p1");
+        Client.Settings settings = new Client.Settings(Integer.class, PidSet.all(2), 0, Duration.ofMinutes(2), false);
+        try (Client connected = Client.connect(group, Protocol.of(LastVoting<Integer>::new), settings)) {
+            client = connected;
+            try (var first = join(group, 0)) {
+                awaitReady(first);
+                LongStream.rangeClosed(1, 80).forEach(i -> decideAtBoth(3 * i));
+            }
+            Files.delete(folder.resolve("journal/p0/journal"));
+
+            var second = join(group, 0);
+            try {
+                awaitReady(second);
+                old.destroyForcibly().onExit().join();
+                assertHasAllResults(second);
+
+                Files.delete(folder.resolve("journal/p1/journal"));
+                old = earshot(OWN_JDK, PREVIOUS, "old-again", "node", "group.conf", "p1");
+                // it would be barred from an instance that begins before
+                await(() -> Contact.all(group, false).stream()
+                        .allMatch(
+                                it -> it.status().filter(MemberStatus::isReady).isPresent()));
+                decideAtBoth(1000);
+                old.destroyForcibly().onExit().join();
+
+                try (var upgraded = join(group, 1)) {
+                    awaitReady(upgraded);
+                    second.close();
+                    assertHasAllResults(upgraded);
+                }
+            } finally {
+                second.close();
+            }
+        }
+        assertThat(said("old-again")).contains("is admitted as a new process");
+    }
+
+    private static Member<Integer, Integer> join(GroupConfig group, int p) {
+        return Member.of(LastVoting<Integer>::new).join(group, "p" + p);
+    }
+
+    private static void awaitReady(Member<?, ?> member) {
+        await(() -> member.status().toCompletableFuture().join().isReady());
+    }
+
+    private static void await(BooleanSupplier condition) {
+        for (int tries = 0; !condition.getAsBoolean(); tries++) {
+            assertThat(tries).as("questions for the status").isLessThan(2400);
+            LockSupport.parkNanos(100_000_000);
+        }
+    }
+
+    /** The client does not wait for a member that it has not reached yet. */
+    private void decideAtBoth(long instance) {
+        Decisions<Object> decisions;
+        do {
+            decisions = client.propose(instance, List.of((int) instance, (int) instance))
+                    .toCompletableFuture()
+                    .orTimeout(4, TimeUnit.MINUTES)
+                    .join();
+            check(decisions);
+        } while (!told(decisions, 0, 1));
+    }
+
+    private void assertHasAllResults(Member<Integer, Integer> member) {
+        decided.forEach((instance, value) -> assertThat(
+                        member.read(instance).toCompletableFuture().join())
+                .as("instance %d", instance)
+                .contains((Integer) value));
     }
 
     /** Proposes, a few instances at a time, until a new instance has such outcomes. */
