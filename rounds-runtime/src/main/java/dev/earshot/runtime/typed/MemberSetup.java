@@ -1,5 +1,7 @@
 package dev.earshot.runtime.typed;
 
+import akka.actor.Address;
+import akka.actor.AddressFromURIString;
 import com.typesafe.config.Config;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MessageCodec;
@@ -16,10 +18,13 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import scala.Option;
 
 /** What a {@link MemberBehavior} was given. The configuration supplies what is null. */
 record MemberSetup<P extends RoundProcess<?, ?>>(
@@ -87,6 +92,19 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         }
         checkTypes(true);
         return new FileDisk(Path.of(folder, group, "p" + self));
+    }
+
+    /** The nodes to which members announce themselves. */
+    static List<Address> nodes(Config config) {
+        List<Address> nodes = new ArrayList<>();
+        for (String node : config.getStringList("nodes")) {
+            Option<Address> address = AddressFromURIString.unapply(node);
+            if (address.isEmpty() || !address.get().hasGlobalScope()) {
+                throw bad(config, "nodes", "'" + node + "' is no address, such as akka://application@10.0.0.1:25520");
+            }
+            nodes.add(address.get());
+        }
+        return nodes;
     }
 
     RefusedException takenBy(String holder) {

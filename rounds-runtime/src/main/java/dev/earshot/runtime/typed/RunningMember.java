@@ -103,6 +103,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         ActorSystem<?> system = context.getSystem();
         Config config = system.settings().config().getConfig("earshot.member");
         NodeSettings settings = setup.settings(config);
+        var nodes = MemberSetup.nodes(config);
         this.context = context;
         this.setup = setup;
         this.mostOpen = 3 * settings.mostInstances();
@@ -129,7 +130,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         }
         this.streams = processes.takeStreams(setup, fresh);
         this.opened = predecessor.thenApplyAsync(any -> open(settings), blocking);
-        this.discovery = new MemberDiscovery(context, setup, this::arrived);
+        this.discovery = new MemberDiscovery(context, setup, nodes, this::arrived);
         this.io = wakeAfter(opened);
         // the phase may be over, and then the task never runs
         if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) {

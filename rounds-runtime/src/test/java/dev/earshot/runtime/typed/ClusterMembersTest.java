@@ -33,6 +33,18 @@ class ClusterMembersTest {
     }
 
     @Test
+    void a_node_that_is_no_address_is_refused() {
+        ActorTestKit kit = Members.kit("earshot.member.nodes = [\"10.0.0.1:25520\"]");
+        try {
+            assertThat(failureOf(kit, voting().create("votes", 1, 0)))
+                    .hasMessageEndingWith("nodes is '[10.0.0.1:25520]': '10.0.0.1:25520' is no address,"
+                            + " such as akka://application@10.0.0.1:25520");
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+
+    @Test
     void a_process_is_refused_on_a_second_node_until_it_has_stopped_on_the_first() {
         var p0 = left.spawn(voting().create("votes", 2, 0));
         var p1 = right.spawn(voting().joining(any -> "a").create("votes", 2, 1));
