@@ -108,18 +108,21 @@ class AkkaProjectTest {
             awaitDecisions(0, 1, 2);
         }
 
-        nodes.get(2)
-                .outputWriter()
-                .append(ports.get(0) + " " + ports.get(1) + "\n")
-                .flush();
-        await("the resolver ends p2", () -> !nodes.get(2).isAlive());
-        assertThat(text("p2.err")).contains("SBR took decision DownReachable");
-        awaitDecisions(0, 1);
-        start(2);
+        int marked = unreachableAt(2);
+        cutAtP2(ports.get(1));
+        await("the cluster notices the cut link", () -> unreachableAt(2) > marked);
         awaitDecisions(0, 1, 2);
 
-        // the majority is now of the two that came back
+        cutAtP2(ports.get(0));
+        awaitDecisions(0, 1);
+        cutAtP2(-ports.get(0));
+        cutAtP2(-ports.get(1));
+        awaitDecisions(0, 1, 2);
+
+        // the cluster cannot admit p2 again while p1 is unreachable
         kill(1);
+        kill(2);
+        start(2);
         awaitDecisions(0, 2);
         nodes.keySet().forEach(this::kill);
 
@@ -129,6 +132,15 @@ class AkkaProjectTest {
                 getClass().getClassLoader())) {
             replay(Protocol.of(classes.loadClass("org.example.MyLastVoting"), Map.of()));
         }
+    }
+
+    /** A negative port restores the link. */
+    private void cutAtP2(int port) throws IOException {
+        nodes.get(2).outputWriter().append(port + "\n").flush();
+    }
+
+    private int unreachableAt(int p) {
+        return text("p" + p + ".err").split("Marking node as UNREACHABLE", -1).length;
     }
 
     private <P extends RoundProcess<?, ?>> void replay(Protocol<P> protocol) {
@@ -200,9 +212,6 @@ class AkkaProjectTest {
                                 "-Dclaim-timeout=4m",
                                 "-Dlogback.configurationFile=src/main/resources/logback.xml",
                                 "-Dakka.remote.artery.advanced.test-mode=on",
-                                "-Dakka.cluster.split-brain-resolver.stable-after=10s",
-                                // on a slow machine, the resolver must not down all
-                                "-Dakka.cluster.split-brain-resolver.down-all-when-unstable=off",
                                 "-cp",
                                 String.join(
                                         File.pathSeparator,

@@ -7,6 +7,8 @@ import akka.remote.RemoteActorRefProvider;
 import akka.remote.testkit.Blackhole;
 import akka.remote.testkit.Direction;
 import akka.remote.testkit.SetThrottle;
+import akka.remote.testkit.ThrottleMode;
+import akka.remote.testkit.Unthrottled;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.core.Cause;
@@ -28,7 +30,7 @@ import java.util.regex.Pattern;
 
 /**
  * A node of the application of {@code new --akka} that prints its rounds, each before anything of it leaves. It reads
- * ports from its input, and cuts itself off from their nodes with Artery's test mode.
+ * ports from its input, and cuts itself off from their nodes with Artery's test mode. A negative port restores the link.
  */
 final class RecordedNode<P extends RoundProcess<?, ?>> implements Probe<P> {
     private static final Codec<Event> EVENTS = Codec.of(Event.class);
@@ -64,9 +66,10 @@ final class RecordedNode<P extends RoundProcess<?, ?>> implements Probe<P> {
         var provider = (RemoteActorRefProvider) ((ExtendedActorSystem) system.classicSystem()).provider();
         Scanner ports = new Scanner(System.in, StandardCharsets.US_ASCII);
         while (ports.hasNextInt()) {
-            Address other = new Address("akka", system.name(), "127.0.0.1", ports.nextInt());
-            provider.transport()
-                    .managementCommand(new SetThrottle(other, Direction.Both$.MODULE$, Blackhole.getInstance()));
+            int port = ports.nextInt();
+            Address other = new Address("akka", system.name(), "127.0.0.1", Math.abs(port));
+            ThrottleMode mode = port > 0 ? Blackhole.getInstance() : Unthrottled.getInstance();
+            provider.transport().managementCommand(new SetThrottle(other, Direction.Both$.MODULE$, mode));
         }
     }
 

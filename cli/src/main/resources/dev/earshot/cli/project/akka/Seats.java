@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 
 /**
  * Books seats: {@code PUT /seats/12} with a name claims seat 12. Each seat is one instance of consensus, so exactly one
- * claimant gets it, whichever nodes are asked.
+ * claimant gets it, whichever nodes are asked. {@code GET /seats/12} names the holder.
  */
 final class Seats {
     /** A member retains this many results, and takes this many instances in any order. */
@@ -34,6 +35,11 @@ final class Seats {
 
     private static final int LONGEST_NAME = 200;
     private static final String PATH = "/seats/";
+
+    static {
+        // the JDK's server then hangs up on a client whose request is not complete after so many seconds
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
+    }
 
     private final ActorRef<Command<String, String>> member;
     private final ActorSystem<?> system;
@@ -52,7 +58,8 @@ final class Seats {
         var backoff = SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30), 0.2);
         return Behaviors.setup(context -> {
             HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
-            var threads = Executors.newFixedThreadPool(16);
+            // a client that stalls holds a thread, so the others must not queue for one
+            var threads = Executors.newCachedThreadPool();
             var member = context.spawn(Behaviors.supervise(behavior).onFailure(backoff), "seats", MemberBehavior.props());
             server.createContext(PATH, new Seats(member, context.getSystem(), threads)::serve);
             server.setExecutor(threads);
@@ -72,11 +79,14 @@ final class Seats {
         String seat = request.getRequestURI().getPath().substring(PATH.length());
         byte[] body = request.getRequestBody().readNBytes(LONGEST_NAME + 1);
         String name = new String(body, UTF_8).strip();
-        if (!request.getRequestMethod().equals("PUT")) {
-            request.getResponseHeaders().add("Allow", "PUT");
-            answer(request, 405, "claim a seat with PUT");
+        String method = request.getRequestMethod();
+        if (!method.equals("PUT") && !method.equals("GET")) {
+            request.getResponseHeaders().add("Allow", "GET, PUT");
+            answer(request, 405, "claim a seat with PUT, or look at it with GET");
         } else if (!seat.matches("[1-9][0-9]{0,8}") || Integer.parseInt(seat) > SEATS) {
             answer(request, 404, "the seats are numbered from 1 to " + SEATS);
+        } else if (method.equals("GET")) {
+            look(request, Integer.parseInt(seat));
         } else if (name.isEmpty() || body.length > LONGEST_NAME || name.contains("\uFFFD")) {
             answer(request, 400, "send a name of 1 to " + LONGEST_NAME + " bytes in UTF-8");
         } else {
@@ -96,6 +106,24 @@ final class Seats {
                     } else {
                         system.log().warn("no decision on seat {}: {}", seat, failure.getMessage());
                         answer(request, 503, "the claim may still win; repeat it here or at another node");
+                    }
+                },
+                threads);
+    }
+
+    private void look(HttpExchange request, int seat) {
+        Duration timeout = system.settings().config().getDuration("claim-timeout");
+        CompletionStage<Optional<Decision<String>>> known = AskPattern.askWithStatus(
+                member, replyTo -> new MemberBehavior.Read<>(seat, replyTo), timeout, system.scheduler());
+        known.whenCompleteAsync(
+                (decision, failure) -> {
+                    if (failure != null) {
+                        system.log().warn("cannot read seat {}: {}", seat, failure.getMessage());
+                        answer(request, 503, "ask again here or at another node");
+                    } else if (decision.isPresent()) {
+                        answer(request, 200, "seat " + seat + " belongs to " + decision.get().value());
+                    } else {
+                        answer(request, 404, "seat " + seat + " has no known holder");
                     }
                 },
                 threads);

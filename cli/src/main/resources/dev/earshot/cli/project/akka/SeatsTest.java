@@ -1,5 +1,6 @@
 package @package@;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import akka.actor.typed.ActorSystem;
@@ -7,11 +8,14 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import dev.earshot.runtime.typed.MemberBehavior;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +50,7 @@ class SeatsTest {
                 "akka.actor.provider", "local",
                 "akka.coordinated-shutdown.exit-jvm", "off",
                 "claim-timeout", "2m",
+                "earshot.member.nodes", List.of(),
                 "earshot.member.journal", journals.toString());
         system = ActorSystem.create(three, "test", ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()));
         nodes = addresses.stream().map(it -> it.orTimeout(2, TimeUnit.MINUTES).join()).toList();
@@ -58,8 +63,14 @@ class SeatsTest {
     }
 
     private static CompletableFuture<String> claim(int node, int seat, String name) {
-        var request = HttpRequest.newBuilder(nodes.get(node).resolve("" + seat))
-                .PUT(HttpRequest.BodyPublishers.ofString(name));
+        return send(request(node, seat).PUT(HttpRequest.BodyPublishers.ofString(name)));
+    }
+
+    private static HttpRequest.Builder request(int node, int seat) {
+        return HttpRequest.newBuilder(nodes.get(node).resolve("" + seat));
+    }
+
+    private static CompletableFuture<String> send(HttpRequest.Builder request) {
         return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .thenApply(it -> it.statusCode() + " " + it.body().strip());
     }
@@ -86,6 +97,31 @@ class SeatsTest {
 
             String holder = answers.get(0).substring("200".length());
             assertEquals(List.of("200" + holder, "409" + holder, "409" + holder), answers);
+        }
+    }
+
+    @Test
+    void looking_at_a_seat_does_not_claim_it() {
+        assertEquals("404 seat 40 has no known holder", send(request(0, 40)).join());
+        assertEquals("200 seat 40 belongs to alice", claim(1, 40, "alice").join());
+        assertEquals("200 seat 40 belongs to alice", send(request(1, 40)).join());
+    }
+
+    @Test
+    void clients_that_stall_hold_up_no_other() throws IOException {
+        List<Socket> stalled = new ArrayList<>();
+        try {
+            while (stalled.size() < 40) {
+                Socket client = new Socket(nodes.get(0).getHost(), nodes.get(0).getPort());
+                stalled.add(client);
+                client.getOutputStream().write("PUT /seats/50 HTTP/1.1\r\nContent-Length: 3\r\n\r\n".getBytes(UTF_8));
+            }
+
+            assertEquals("200 seat 50 belongs to alice", claim(0, 50, "alice").join());
+        } finally {
+            for (Socket client : stalled) {
+                client.close();
+            }
         }
     }
 
