@@ -123,6 +123,11 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
         return search(condition, this::withSmallerBlocks);
     }
 
+    /** Any run that satisfies a condition which fixes n, so that smaller blocks need not be tried. */
+    public Optional<Refutation> anyOfOneSize(Term condition) {
+        return search(condition, (solution, given) -> solution);
+    }
+
     /** @param shrinking is given a solution that the code reproduces, and the encoded condition */
     private Optional<Refutation> search(Term condition, BiFunction<Assignment, Proposition, Assignment> shrinking) {
         Optional<Proposition> encoded = Unencodable.unlessThrown(() -> runs.initially(condition));
@@ -139,7 +144,9 @@ public final class BlockSearch<P extends RoundProcess<?, ?>> implements AutoClos
             Optional<Refutation> any = executed(found.get(), claim);
             if (any.isPresent()) {
                 Assignment smaller = shrinking.apply(found.get(), given);
-                return executed(smaller, firstBroken(smaller)).or(() -> any);
+                return smaller.equals(found.get())
+                        ? any
+                        : executed(smaller, firstBroken(smaller)).or(() -> any);
             }
             // the claim or the code tells the members of a block apart
             hasLeftOut = true;

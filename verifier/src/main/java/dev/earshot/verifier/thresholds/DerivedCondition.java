@@ -30,7 +30,7 @@ public record DerivedCondition(
         Optional<Limit> limit) {
     /** Why a derivation has ended without an answer. */
     public enum Limit {
-        /** The search among blocks has used its budget. */
+        /** The search for unsafe points has used its budget. */
         EFFORT,
         /** Several conditions in a row had a run that only their verification found. */
         VERIFICATIONS

@@ -40,11 +40,14 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
-    /** The effort for all proposals and searches among blocks, in the solver's units. */
+    /** The effort for all proposals, searches among blocks and verifications but the last, in the solver's units. */
     private static final long EFFORT = 120_000_000;
 
     /** A proposal among the conditions on three or four parameters takes about as long as so many units. */
     private static final long PROPOSAL = 2_000_000;
+
+    /** So does a verification that finds a run which the search among blocks has missed. */
+    private static final long VERIFICATION = 25_000_000;
 
     /** How often a run that only the verification finds may lead to another condition. */
     private static final int MOST_VERIFICATIONS = 4;
@@ -133,7 +136,8 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             if (verifications == MOST_VERIFICATIONS) {
                 return givenUp(condition, Limit.VERIFICATIONS);
             }
-            if (search.effort() + proposals * PROPOSAL > EFFORT || prover.isCancelled()) {
+            if (search.effort() + proposals * PROPOSAL + verifications * VERIFICATION > EFFORT
+                    || prover.isCancelled()) {
                 return givenUp(condition, Limit.EFFORT);
             }
             List<Trace> found = search.runsUnder(condition);

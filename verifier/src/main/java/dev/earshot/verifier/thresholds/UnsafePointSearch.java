@@ -81,7 +81,7 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
             int[] point = points.next();
             if (condition.stream().allMatch(it -> it.allows(point))) {
                 points.remove();
-                Optional<BlockSearch.Refutation> found = searches.get(0).any(exactly(point));
+                Optional<BlockSearch.Refutation> found = searches.get(0).anyOfOneSize(exactly(point));
                 found.ifPresent(it -> runs.add(it.run()));
                 safe += found.isPresent() ? 0 : 1;
             }
