@@ -31,28 +31,41 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     private static final int QUOTED_CHARS = 160;
 
     private final ObligationContext<P> stated;
+    private final RoundSystem whole;
     private final Optional<LemmaDirectory> folder;
     private final List<String> problems = new ArrayList<>();
     private final List<InvariantSearch.Invariant> invariants = new ArrayList<>();
     private List<InvariantSearch.GoodRoundLemma> steps = List.of();
     private String text = "";
+    private boolean isParsed;
 
     /** @param whole the system with the claims that are not asked for, too */
     SavedLemmas(ObligationContext<P> stated, RoundSystem whole, Optional<LemmaDirectory> folder) {
         this.stated = stated;
+        this.whole = whole;
         this.folder = folder;
         try {
             text = folder.isPresent() ? folder.get().read(stated.protocol) : "";
-            if (!text.isEmpty()) {
-                RestoredLemmas restored = new RestoredLemmas(stated.protocol, whole);
-                problems.addAll(new LemmaText(stated.protocol, whole).read(text, restored));
-                steps = restored.steps();
-                invariants.addAll(restored.invariants());
-                // the author has pasted these
-                Set<String> taken = InvariantStrengthening.taken(stated);
-                invariants.removeIf(it -> taken.contains(it.claim().name()));
-            }
         } catch (IOException | RuntimeException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Parses the text when its lemmas are first needed, so that a run in a small group does not wait for that. */
+    private void parse() {
+        if (isParsed || text.isEmpty()) {
+            return;
+        }
+        isParsed = true;
+        try {
+            RestoredLemmas restored = new RestoredLemmas(stated.protocol, whole);
+            problems.addAll(new LemmaText(stated.protocol, whole).read(text, restored));
+            steps = restored.steps();
+            invariants.addAll(restored.invariants());
+            // the author has pasted these
+            Set<String> taken = InvariantStrengthening.taken(stated);
+            invariants.removeIf(it -> taken.contains(it.claim().name()));
+        } catch (RuntimeException e) {
             problems.add(String.valueOf(e.getMessage()));
         }
     }
@@ -103,6 +116,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
     }
 
     private <R> Optional<R> guarded(Supplier<Optional<R>> use) {
+        parse();
         try {
             return lemmas(steps).isEmpty() ? Optional.empty() : use.get();
         } catch (RuntimeException | AssertionError e) {
@@ -141,6 +155,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
                         name + " is not saved, since " + folder.get().path() + " is no folder that can be written");
             }
         }
+        parse();
         return problems.stream()
                 .limit(1)
                 .map(it -> it.substring(0, Math.min(it.length(), QUOTED_CHARS)).replaceAll("\\p{C}", "?"))
