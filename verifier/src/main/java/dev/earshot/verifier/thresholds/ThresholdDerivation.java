@@ -40,13 +40,13 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
-    /** The effort for all proposals, searches among blocks and verifications but the last, in the solver's units. */
+    /** The effort for all proposals, searches and verifications, in the solver's units. The first verification may exceed it. */
     private static final long EFFORT = 120_000_000;
 
     /** A proposal among the conditions on three or four parameters takes about as long as so many units. */
     private static final long PROPOSAL = 2_000_000;
 
-    /** So does a verification that finds a run which the search among blocks has missed. */
+    /** The same for a verification that finds a run which the search among blocks has missed. */
     private static final long VERIFICATION = 25_000_000;
 
     /** How often a run that only the verification finds may lead to another condition. */
@@ -136,12 +136,14 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             if (verifications == MOST_VERIFICATIONS) {
                 return givenUp(condition, Limit.VERIFICATIONS);
             }
-            if (search.effort() + proposals * PROPOSAL + verifications * VERIFICATION > EFFORT
-                    || prover.isCancelled()) {
+            if (spent(search, proposals, verifications) > EFFORT || prover.isCancelled()) {
                 return givenUp(condition, Limit.EFFORT);
             }
             List<Trace> found = search.runsUnder(condition);
             if (found.isEmpty()) {
+                if (verifications > 0 && spent(search, proposals, verifications + 1) > EFFORT) {
+                    return givenUp(condition, Limit.EFFORT);
+                }
                 progress.at(
                         runs,
                         runs + 1,
@@ -161,6 +163,10 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             }
             found.forEach(run -> exclude(run, proposer));
         }
+    }
+
+    private static long spent(UnsafePointSearch<?> search, int proposals, int verifications) {
+        return search.effort() + proposals * PROPOSAL + verifications * VERIFICATION;
     }
 
     private DerivedCondition givenUp(List<Inequality> last, Limit limit) {
