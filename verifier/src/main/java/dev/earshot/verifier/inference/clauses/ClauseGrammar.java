@@ -73,6 +73,9 @@ public final class ClauseGrammar {
 
     final BitSet firstOfAtom = new BitSet();
 
+    /** The literals that compare numbers of different {@link NumberKinds}. */
+    final BitSet acrossKinds = new BitSet();
+
     private final StateAccessPaths parts;
     private final ConstantTests constantTests;
     private final List<Function> parameters;
@@ -216,7 +219,7 @@ public final class ClauseGrammar {
     /** The clauses that state one fact of one process, or of each of its keys: bounds, and what a round resets. */
     public List<CandidateClause> singles() {
         List<Integer> ofOne = IntStream.range(0, literals.size())
-                .filter(i -> !literals.get(i).term().free().contains(Q))
+                .filter(i -> !literals.get(i).term().free().contains(Q) && !acrossKinds.get(i))
                 .boxed()
                 .toList();
         List<CandidateClause> clauses = new ArrayList<>();
@@ -264,6 +267,13 @@ public final class ClauseGrammar {
                                     || it.role() == Role.PARAMETER
                                     || it.equals(Vocabulary.ALIVE)));
         }
+        return slice;
+    }
+
+    /** Those of them that compare only what the code or a claim relates. */
+    public BitSet relatedOver(Set<Function> symbols) {
+        BitSet slice = over(symbols);
+        slice.andNot(acrossKinds);
         return slice;
     }
 

@@ -132,7 +132,7 @@ public final class ConjectureGenerator {
                         copy.isValue() && it.term().sort().equals(copy.term().sort()))
                 .forEach(it -> list.implies(List.of(), Test.same(copy, it)));
         if (!copy.isValue() && copy.term().sort() == Sort.INT) {
-            hints.numbers.forEach(it -> list.implies(List.of(), Test.of(Terms.le(copy.term(), it.ofQ()))));
+            hints.numbers.forEach(it -> list.implies(List.of(), Test.atMost(copy, it)));
         }
     }
 

@@ -6,7 +6,6 @@ import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +34,17 @@ final class ConjectureList {
 
         /** That the one slot of p holds the same as the other of q. */
         static Test same(Slot one, Slot other) {
-            return of(Terms.eq(one.term(), other.ofQ()));
+            return of(one.isSameAs(other.ofQ()));
+        }
+
+        /** That the one slot of p holds less than the other of q. */
+        static Test below(Slot one, Slot other) {
+            return of(one.isBelow(other.ofQ()));
+        }
+
+        /** That the one slot of p holds at most as much as the other of q. */
+        static Test atMost(Slot one, Slot other) {
+            return of(other.ofQ().isBelow(one)).not();
         }
 
         /** That q has the value of the one slot of p in the other slot, or in its set. */

@@ -59,6 +59,7 @@ final class LiteralMiner {
             slots.fields(process).forEach(this::read);
             quantities.add(new Quantity(process, false));
         }
+        pairs();
         collections();
         landmarks.quantities.forEach(term -> quantities.add(new Quantity(term, false)));
         landmarks.carried.sentinels().forEach(term -> quantities.add(new Quantity(term, true)));
@@ -75,6 +76,23 @@ final class LiteralMiner {
         }
         records();
         comparisons(List.copyOf(quantities), false);
+    }
+
+    /** A pair is cheaper than its first number alone, of which short runs may show the same. */
+    private void pairs() {
+        List<Slot> all =
+                Stream.concat(slots.pairs(P).stream(), slots.pairs(Q).stream()).toList();
+        for (int i = 0; i < all.size(); i++) {
+            Slot one = all.get(i);
+            for (Slot other : all.subList(i + 1, all.size())) {
+                if (!landmarks.kinds.areApart(one.term(), other.term())) {
+                    int greater = grammar.atom(false, one.isBelow(other), Literal.TRUE, Literal.TRUE, 0.9);
+                    grammar.atom(false, other.isBelow(one), Literal.TRUE, Literal.TRUE, 0.9);
+                    int equal = grammar.atom(false, one.isSameAs(other), Literal.TRUE, Literal.TRUE, 0.9);
+                    order(one.term(), other.term(), greater, equal);
+                }
+            }
+        }
     }
 
     private Stream<Slot> allSlots(Var process) {
@@ -220,7 +238,7 @@ final class LiteralMiner {
                         .ifPresent(path -> equalities
                                 .computeIfAbsent(
                                         List.of(path, ((Apply) slot.term()).arguments()), any -> new ArrayList<>())
-                                .add(Terms.eq(slot.term(), slot.ofQ())));
+                                .add(slot.isSameAs(slot.ofQ())));
             }
         }
         equalities.values().stream()
@@ -237,17 +255,25 @@ final class LiteralMiner {
             // the same at every index is easier to prove
             cost += 0.6;
         }
+        boolean areApart = !isValue && landmarks.kinds.areApart(one, other);
+        cost += areApart ? 1 : 0;
+        int first = grammar.literals.size();
         int greater = -1;
         if (isOrdered && PredicateMiner.isSmall(other)) {
             greater = grammar.atom(true, one, other, Literal.TRUE, isValue ? cost + 0.3 : cost);
             grammar.atom(true, other, one, Literal.TRUE, isValue ? cost + 0.3 : cost);
         }
         int equal = grammar.atom(false, one, other, Literal.TRUE, cost);
-        if (!isValue
-                && greater >= 0
-                && equal >= 0
-                && one.free().contains(P)
-                && other.free().contains(Q)) {
+        if (areApart) {
+            grammar.acrossKinds.set(first, grammar.literals.size());
+        } else if (!isValue) {
+            order(one, other, greater, equal);
+        }
+    }
+
+    /** Lets a count compare lexicographically, first by these numbers. */
+    private void order(Term one, Term other, int greater, int equal) {
+        if (greater >= 0 && equal >= 0 && one.free().contains(P) && other.free().contains(Q)) {
             grammar.orders.add(new ClauseGrammar.Order(greater, equal));
         }
     }

@@ -51,6 +51,7 @@ public final class PredicateMiner {
 
     final Set<Sort> ordered = new HashSet<>(Set.of(Sort.INT));
     public final InputCarryingFields carried;
+    final NumberKinds kinds;
     final boolean hasLiars;
 
     /** The fields that keep a value which all processes compute alike, such as the size of a quorum. */
@@ -65,14 +66,24 @@ public final class PredicateMiner {
     /** The constant indices at which code or claims read a list or array, by the Java of that collection. */
     final Map<String, Set<Term>> indices = new HashMap<>();
 
+    /** For each function of the state, the places of the rounds that assign it. */
+    private final Map<Function, Set<Integer>> writers = new HashMap<>();
+
     private final StateAccessPaths parts;
     private final CountingTerms counts;
 
     PredicateMiner(RoundSystem system, StateAccessPaths parts) {
         this.parts = parts;
         this.counts = new CountingTerms(system);
+        this.kinds = new NumberKinds(system);
         quantities.addAll(
                 List.of(Vocabulary.phase(), Terms.add(Vocabulary.phase(), Terms.integer(1)), Terms.integer(0)));
+        for (RoundRelation round : system.rounds()) {
+            round.updates().stream()
+                    .filter(it -> !it.value().equals(Terms.apply(it.function(), List.<Term>copyOf(it.arguments()))))
+                    .forEach(it -> writers.computeIfAbsent(it.function(), any -> new HashSet<>())
+                            .add(round.index()));
+        }
         Premises premises = new Premises(system);
         List<Term> formulas = new ArrayList<>(List.of(premises.initialState().formula()));
         premises.given().forEach(given -> formulas.add(given.formula()));
@@ -92,10 +103,11 @@ public final class PredicateMiner {
                 .filter(it -> it.arguments().size() == 1
                         && it.value().sort() == Sort.INT
                         && isConstant(it.value())
-                        && isNeverWritten(it.function(), system))
+                        && writers(it.function()).isEmpty())
                 .forEach(it -> constants.put(it.function(), it.value()));
         system.initial().updates().stream()
-                .filter(it -> it.value().equals(Literal.FALSE) && isNeverWritten(it.function(), system))
+                .filter(it -> it.value().equals(Literal.FALSE)
+                        && writers(it.function()).isEmpty())
                 .forEach(it -> neverSet.add(it.function()));
         constants.forEach((field, value) -> tests.add(Terms.eq(Terms.apply(field, ClauseGrammar.P), value)));
         for (Term formula : formulas) {
@@ -121,11 +133,9 @@ public final class PredicateMiner {
         this.carried = new InputCarryingFields(system, parts, formulas);
     }
 
-    private static boolean isNeverWritten(Function field, RoundSystem system) {
-        return system.rounds().stream()
-                .flatMap(round -> round.updates().stream())
-                .filter(it -> it.function().equals(field))
-                .allMatch(it -> it.value().equals(Terms.apply(field, List.<Term>copyOf(it.arguments()))));
+    /** The places of the rounds that assign the field. */
+    Set<Integer> writers(Function field) {
+        return writers.getOrDefault(field, Set.of());
     }
 
     static boolean isComparison(Apply apply) {

@@ -68,6 +68,7 @@ final class RoundHints {
         this.agreed = new AgreedNumbers(system);
         system.rounds().forEach(this::read);
         parts.all().forEach(part -> guards.addAll(Rewriting.functions(part.guard())));
+        numbers.addAll(grammar.slots.pairs(P));
         grammar.slots.fields(P).forEach(this::classify);
         grammar.slots.entries(P).forEach(this::classify);
         for (Term test : grammar.landmarks.tests) {
@@ -226,6 +227,15 @@ final class RoundHints {
                 .toList();
     }
 
+    /** Whether the number may be the ballot below which a process has promised not to vote. */
+    boolean mayPromise(Slot number, Slot ballot) {
+        return !number.term().equals(ballot.term())
+                && !number.isKey()
+                && !number.part().isLength()
+                && number.tieBreak().isPresent() == ballot.tieBreak().isPresent()
+                && !grammar.landmarks.kinds.areApart(number.term(), ballot.term());
+    }
+
     /** Whether the rounds that assign the one are those that assign the other. */
     boolean areAssignedAlike(Slot one, Slot other) {
         return assigned.stream().allMatch(it -> it.contains(one.function()) == it.contains(other.function()));
@@ -233,7 +243,7 @@ final class RoundHints {
 
     /** Whether the number is in the same entry as the value, or is for all entries. */
     private static boolean isBeside(Slot number, Slot value) {
-        return !number.equals(value)
+        return !number.term().equals(value.term())
                 && (number.keys().isEmpty() || number.keys().equals(value.keys()));
     }
 

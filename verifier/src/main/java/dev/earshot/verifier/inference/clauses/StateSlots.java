@@ -15,8 +15,10 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.inference.clauses.StateAccessPaths.Keys;
 import dev.earshot.verifier.inference.clauses.StateAccessPaths.Part;
+import dev.earshot.verifier.transition.Tense;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -67,6 +69,38 @@ final class StateSlots {
     /** The slots in collections. */
     List<Slot> entries(Var owner) {
         return entries.getOrDefault(owner, List.of());
+    }
+
+    /** The numbers whose ties the code breaks by another slot, each with that slot: ballots of a counter and an owner. */
+    List<Slot> pairs(Var owner) {
+        List<Slot> all = Stream.concat(fields(owner).stream(), entries(owner).stream())
+                .filter(it -> it.part().tense() == Tense.NOW && !it.isValue() && !it.isKey() && !it.isLast())
+                .toList();
+        List<Slot> pairs = new ArrayList<>();
+        for (Slot major : all) {
+            all.stream()
+                    .filter(minor -> isWrittenWith(minor, major))
+                    .sorted(Comparator.comparingInt(
+                            minor -> landmarks.writers(minor.function()).size()))
+                    .flatMap(this::asNumber)
+                    .filter(minor -> landmarks.kinds.breaksTies(minor, major.term()))
+                    .findFirst()
+                    .ifPresent(minor -> pairs.add(major.before(minor)));
+        }
+        return pairs;
+    }
+
+    private boolean isWrittenWith(Slot minor, Slot major) {
+        return minor.keys().equals(major.keys())
+                && minor.part().record().equals(major.part().record())
+                && landmarks.writers(minor.function()).containsAll(landmarks.writers(major.function()));
+    }
+
+    /** Processes are compared by their numbers. */
+    private Stream<Term> asNumber(Slot slot) {
+        return slot.term().sort() == Sort.PID
+                ? landmarks.numberings.stream().map(number -> Terms.apply(number, slot.term()))
+                : Stream.of(slot.term());
     }
 
     List<KeySpace> spaces() {

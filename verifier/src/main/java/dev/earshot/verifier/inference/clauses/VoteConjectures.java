@@ -4,7 +4,6 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
@@ -32,7 +31,7 @@ final class VoteConjectures {
 
     /** That q has a later vote than p. */
     private static Test later(Slot ballot) {
-        return Test.of(ballot.isKey() ? StateSlots.largerKey(ballot) : Terms.lt(ballot.term(), ballot.ofQ()));
+        return ballot.isKey() ? Test.of(StateSlots.largerKey(ballot)) : Test.below(ballot, ballot);
     }
 
     /** That q has a vote with the ballot of p. */
@@ -180,11 +179,11 @@ final class VoteConjectures {
     private void promises(Slot value, Slot ballot) {
         Test voted = hints.hasMoved(ballot);
         for (Slot promised : hints.numbers) {
-            if (promised.equals(ballot) || promised.isKey() || promised.part().isLength()) {
+            if (!hints.mayPromise(promised, ballot)) {
                 continue;
             }
-            quorums(List.of(voted), Test.of(Terms.le(ballot.term(), promised.ofQ())));
-            int beyond = list.surely(Test.of(Terms.lt(ballot.term(), promised.ofQ())));
+            quorums(List.of(voted), Test.atMost(ballot, promised));
+            int beyond = list.surely(Test.below(ballot, promised));
             int abstains = list.ifPresent(asRecent(ballot).not());
             for (int threshold : hints.thresholds(later(ballot))) {
                 list.implies(
@@ -198,9 +197,7 @@ final class VoteConjectures {
     private static List<Test> overruled(Slot value, Slot ballot) {
         return ballot.isKey()
                 ? List.of(Test.of(StateSlots.overruled(ballot, value)))
-                : List.of(
-                        Test.of(Terms.le(ballot.term(), ballot.ofQ())),
-                        Test.same(value, value).not());
+                : List.of(Test.atMost(ballot, ballot), Test.same(value, value).not());
     }
 
     /** A vote that a quorum shares may be decided at any time, so it is locked already. */

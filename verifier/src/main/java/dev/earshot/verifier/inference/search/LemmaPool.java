@@ -122,7 +122,7 @@ final class LemmaPool {
         examples.extendTo(ReachableStateSamples.FOR_SEARCHING);
         List<CandidateLemma> all = new ArrayList<>();
         basics(point, symbols).forEach(it -> all.add(it.lemma()));
-        BitSet literals = grammar.over(symbols);
+        BitSet literals = grammar.relatedOver(symbols);
         literals.stream()
                 .filter(i -> grammar.literals.get(i).term().free().contains(ClauseGrammar.Q))
                 .forEach(literals::clear);

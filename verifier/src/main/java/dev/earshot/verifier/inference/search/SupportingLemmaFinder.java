@@ -217,7 +217,7 @@ final class SupportingLemmaFinder {
             this.point = goal.form.point();
             examples.extendTo(ReachableStateSamples.FOR_SEARCHING);
             this.cone = cones.closed(goal);
-            this.near = grammar.over(cones.direct(goal));
+            this.near = grammar.relatedOver(cones.direct(goal));
             this.wide = grammar.over(cone);
             assumed.forEach(each -> given.add(each.lemma()));
             this.known = given.size();
