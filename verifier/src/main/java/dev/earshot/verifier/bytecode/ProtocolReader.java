@@ -394,8 +394,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             CodePlace at = send.start().place();
             defined.add(new Definedness(Definedness.Kind.DEFINED, at, List.of(), what, Optional.of(q), whole, false));
         }
+        List<MailboxOperator> ofSender = operatorsOfSender(sends, message, q, p);
         Received received = new Received(q, p, sends, message, arrival);
         machine.target = new Target(Target.Kind.UPDATE, Optional.of(p), null, received);
+        machine.target.operators.addAll(ofSender);
         Map<Object, Val> heap = model.symbolic(process(p, view));
         ClassFiles.Code update = run(
                 round.getClass(), "update", UPDATE, List.of(machine.constants.of(round), Val.Mailbox.RECEIVED), heap);
@@ -429,6 +431,26 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 waiting,
                 putOut.isPresent(),
                 branches);
+    }
+
+    /** The operators that {@code send} has declared, over the process like those of {@code update}. */
+    private List<MailboxOperator> operatorsOfSender(Term sends, Datum message, Var sender, Var process) {
+        if (machine.target.operators.isEmpty() || message == null) {
+            return List.of();
+        }
+        MailboxOperatorFactory.prune(machine.target, List.of(message, new Datum.Atom(sends, boolean.class)));
+        return machine.target.operators.stream()
+                .map(it -> new MailboxOperator(
+                        it.kind(),
+                        it.function(),
+                        it.receivers().stream()
+                                .map(each -> each.equals(sender) ? process : each)
+                                .toList(),
+                        it.sender(),
+                        Rewriting.substitute(it.member(), sender, process),
+                        Rewriting.substitute(it.key(), sender, process),
+                        it.rank()))
+                .toList();
     }
 
     /** The layout of altered messages; empty if their type is refused. */

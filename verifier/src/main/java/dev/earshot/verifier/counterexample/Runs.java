@@ -19,6 +19,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.reduction.MailboxAxioms;
 import dev.earshot.verifier.reduction.Unrolling;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRoundChain;
@@ -209,7 +210,9 @@ public final class Runs {
                 .filter(each -> !each.isInRange())
                 .map(Definedness::closed)
                 .toList();
-        Labelled goal = new Labelled("defined", Terms.implies(inRange(all), Terms.and(throwing)));
+        List<Term> given = new ArrayList<>(List.of(inRange(all)));
+        next.operatorsOfSend().forEach(it -> MailboxAxioms.of(it).forEach(axiom -> given.add(axiom.formula())));
+        Labelled goal = new Labelled("defined", Terms.implies(Terms.and(given), Terms.and(throwing)));
         return throwing.isEmpty() || system.assumptions().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Unrolling(initial(), steps(rounds))

@@ -20,9 +20,11 @@ import dev.earshot.verifier.transition.Tautology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,6 +43,9 @@ final class DefinednessObligations {
 
     private final Map<Term, Stage> stages = new HashMap<>();
 
+    /** The operators that need no message. */
+    private final Set<Function> ofSend = new HashSet<>();
+
     DefinednessObligations(
             RoundSystem system,
             Premises premises,
@@ -51,6 +56,7 @@ final class DefinednessObligations {
         this.integers = integers;
         this.out = out;
         this.reuse = new PartProofReuse(system);
+        system.rounds().forEach(round -> round.operatorsOfSend().forEach(it -> ofSend.add(it.function())));
     }
 
     /** Those of a {@code given}, from what is known when it is evaluated. */
@@ -93,7 +99,11 @@ final class DefinednessObligations {
                     relation.name(),
                     origin == OperationOrigin.OUTPUT ? each : integers.inEndedRounds(round, each),
                     round,
-                    origin == OperationOrigin.UPDATE ? premises.receiving(round) : premises.at(round));
+                    switch (origin) {
+                        case UPDATE -> premises.receiving(round);
+                        case SEND -> premises.sending(round);
+                        default -> premises.at(round);
+                    });
         }
         relation.waiting()
                 .ifPresentOrElse(
@@ -247,7 +257,7 @@ final class DefinednessObligations {
         return switch (function.role()) {
             case INITIAL -> Stage.INITIAL_STATE;
             case STATE -> Stage.ROUND_START;
-            case OPERATOR -> Stage.RECEPTION;
+            case OPERATOR -> ofSend.contains(function) ? Stage.ROUND_START : Stage.RECEPTION;
             case STATE_PRIMED -> Stage.ROUND_END;
             default -> arrives ? Stage.RECEPTION : Stage.CONSTRUCTION;
         };

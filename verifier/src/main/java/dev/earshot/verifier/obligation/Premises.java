@@ -106,6 +106,13 @@ public final class Premises {
         return premises;
     }
 
+    /** What is true when a round sends: the state at its start, and what the operators of {@code send} give. */
+    List<Labelled> sending(int round) {
+        List<Labelled> premises = at(round);
+        relation(round).operatorsOfSend().forEach(operator -> premises.addAll(MailboxAxioms.of(operator)));
+        return premises;
+    }
+
     /**
      * What is true when a round receives: the state at its start, the assumptions, and what mailbox operations give.
      */

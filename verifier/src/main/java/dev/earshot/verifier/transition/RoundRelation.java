@@ -1,15 +1,20 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What one round does, pointwise and total: every state function after the round is a term over the states before it,
@@ -87,6 +92,30 @@ public record RoundRelation(
     /** Whether it is about {@code send} or {@code output}, which run before the round has heard-of sets. */
     public boolean isBeforeHearing(Definedness each) {
         return each.process().filter(var -> var == process).isEmpty();
+    }
+
+    /** The operators on which {@code send} depends. They speak only of the state of the sender. */
+    public List<MailboxOperator> operatorsOfSend() {
+        if (operators.stream().allMatch(it -> it.sender().sort() == Sort.PID)) {
+            return List.of();
+        }
+        Set<Function> used = new HashSet<>();
+        var unused = message.map(term -> {
+            used.addAll(Rewriting.functions(term));
+            return term;
+        });
+        Stream.concat(
+                        Stream.of(sends),
+                        defined.stream().filter(this::isBeforeHearing).map(Definedness::condition))
+                .forEach(term -> used.addAll(Rewriting.functions(term)));
+        // an operator uses only those before it
+        for (int i = operators.size() - 1; i >= 0; i--) {
+            MailboxOperator operator = operators.get(i);
+            if (used.contains(operator.function())) {
+                Stream.of(operator.member(), operator.key()).forEach(term -> used.addAll(Rewriting.functions(term)));
+            }
+        }
+        return operators.stream().filter(it -> used.contains(it.function())).toList();
     }
 
     /** The relation as a formula: for all processes, each state function after the round is its term. */

@@ -4,12 +4,16 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Coin;
+import dev.earshot.verifier.transition.RoundRelation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Gives operators the results that the code gets, and coins the outcomes that it is given. */
 final class Choices {
@@ -33,6 +38,7 @@ final class Choices {
     private final int[] used;
     private final int[] tossed;
     private final Set<Function> pending = new HashSet<>();
+    private final Set<Function> ofStateAlone = new HashSet<>();
     private Structure structure;
     private Value searched;
     private int attempt;
@@ -59,6 +65,12 @@ final class Choices {
         this.tosses = first.tosses;
         this.used = first.used;
         this.tossed = new int[world.n];
+    }
+
+    /** The structure with the results of the operators of {@code send}. Nothing is drawn if there are none. */
+    static Structure ofSenders(RoundRelation round, World world, Structure before) {
+        List<MailboxOperator> operators = round.operatorsOfSend();
+        return operators.isEmpty() ? before : new Choices(round.process(), List.of(), world).made(before, operators);
     }
 
     /** The outcomes that were drawn, for the code. */
@@ -127,7 +139,7 @@ final class Choices {
             builder.computed(
                     operator.function(), at -> result(operator, CollectionConverter.binding(operator.receivers(), at)));
         } else {
-            watched()
+            (isOfStateAlone(operator) ? structure.domain(Sort.PID) : watched())
                     .forEach(p -> builder.set(
                             operator.function(),
                             List.of(p),
@@ -135,6 +147,18 @@ final class Choices {
         }
         pending.remove(operator.function());
         structure = builder.build();
+    }
+
+    /** Whether it may be an operator of {@code send}. A process that is watched needs its result at all senders. */
+    private boolean isOfStateAlone(MailboxOperator operator) {
+        boolean isOfState = !isChoice(operator)
+                && operator.sender().sort() != Sort.PID
+                && ofStateAlone.containsAll(world.choicesIn(operator.member()))
+                && ofStateAlone.containsAll(world.choicesIn(operator.key()))
+                && Stream.of(operator.member(), operator.key())
+                        .flatMap(it -> Rewriting.functions(it).stream())
+                        .noneMatch(it -> it.role() == Role.HEARD || it.role() == Role.ENVIRONMENT);
+        return isOfState && ofStateAlone.add(operator.function());
     }
 
     private List<Value> watched() {

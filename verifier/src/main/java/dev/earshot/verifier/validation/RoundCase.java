@@ -83,6 +83,9 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
 
     void compare() {
         Structure before = world.structure();
+        for (RoundSystem form : forms) {
+            before = Choices.ofSenders(round(form), world, before);
+        }
         PidSet threw = PidSet.empty();
         for (int q = 0; q < world.n; q++) {
             if (send(q, before)) {

@@ -1,9 +1,11 @@
 package dev.earshot.verifier.bytecode.folds;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
@@ -161,9 +163,21 @@ public final class ClosedForms {
                     "a loop over a hash table uses a result before it is complete; finish it in a loop of its own");
         }
         FoldDomain.Reparametrised current = domain.another();
+        FoldDomain earlier = domain.where(domain.precedes(Map.of(), current.values()));
+        Term value = form.after(earlier);
+        Optional<IndexInterval> interval = IndexInterval.ascending(current.domain());
+        if (interval.isPresent()
+                && IndexInterval.of(earlier)
+                        .filter(it -> it.size() instanceof Apply size && size.is(Operator.ITE))
+                        .isPresent()) {
+            // the current index is in the interval, so the number of earlier ones needs no cases
+            value = SubtermRewriting.replace(
+                    value,
+                    earlier.count(),
+                    Terms.sub(interval.get().index(), interval.get().from()));
+        }
         return Rewriting.substitute(
-                form.after(domain.where(domain.precedes(Map.of(), current.values()))),
-                SubtermRewriting.binding(current.domain().variables(), domain.variables()));
+                value, SubtermRewriting.binding(current.domain().variables(), domain.variables()));
     }
 
     private Form form(Recurrence recurrence) {

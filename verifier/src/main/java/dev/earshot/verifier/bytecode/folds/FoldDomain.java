@@ -175,7 +175,7 @@ public record FoldDomain(List<Var> variables, Term member, List<Term> identity, 
     /**
      * The number of elements.
      *
-     * @throws Unreadable unless it is a sum of counts of processes
+     * @throws Unreadable unless it is a sum of counts of processes and of lengths of intervals
      */
     public Term count() {
         FoldDomain plain = reduced().domain.withoutRepeats();
@@ -187,8 +187,11 @@ public record FoldDomain(List<Var> variables, Term member, List<Term> identity, 
         }
         List<FoldDomain> parts = plain.parts();
         if (parts.isEmpty()) {
-            throw new Unreadable(
-                    "a count of pairs, or of the values in a stored collection; count processes, as in in.count(m -> …)");
+            return IndexInterval.of(plain)
+                    .map(IndexInterval::size)
+                    .orElseThrow(
+                            () -> new Unreadable(
+                                    "a count of pairs, or of the values in a stored collection; count processes, as in in.count(m -> …)"));
         }
         Term sum = Terms.integer(0);
         Term counted = Literal.FALSE;

@@ -72,15 +72,7 @@ final class IntervalComprehensions {
                 && isSmall(end)
                 && isSmall(start)
                 && LinearArithmeticProver.follows(facts, Terms.le(ZERO, start))) {
-            Var index = Var.fresh("i", Sort.INT);
-            ElementOrder ascending = ElementOrder.BY_SENDER.sortedBy(List.of(new ElementOrder.Key(index, false)));
-            return Optional.of(List.of(new ElementComprehension(
-                    new FoldDomain(
-                            List.of(index),
-                            Terms.and(Terms.le(start, index), Terms.lt(index, end)),
-                            List.of(),
-                            ascending),
-                    boxed(index))));
+            return Optional.of(ofIntegers(start, end));
         }
         for (int excess = 1; excess <= MOST_EXCESS; excess++) {
             if (LinearArithmeticProver.follows(
@@ -91,6 +83,15 @@ final class IntervalComprehensions {
             }
         }
         return Optional.empty();
+    }
+
+    /** The interval over a variable for integers. The caller knows that it is no longer than the lists that exist. */
+    static List<ElementComprehension> ofIntegers(Term start, Term end) {
+        Var index = Var.fresh("i", Sort.INT);
+        ElementOrder ascending = ElementOrder.BY_SENDER.sortedBy(List.of(new ElementOrder.Key(index, false)));
+        Term member = Terms.and(Terms.le(start, index), Terms.lt(index, end));
+        return List.of(
+                new ElementComprehension(new FoldDomain(List.of(index), member, List.of(), ascending), boxed(index)));
     }
 
     private static boolean isLength(Function function) {

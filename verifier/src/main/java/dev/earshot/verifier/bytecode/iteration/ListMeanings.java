@@ -1,12 +1,13 @@
 package dev.earshot.verifier.bytecode.iteration;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.FoldDomain;
+import dev.earshot.verifier.bytecode.folds.IndexInterval;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.Substitutions;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -17,6 +18,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -297,23 +299,27 @@ final class ListMeanings {
             }
             ElementComprehension run = new ElementComprehension(each.domain(), new Val.Data(present));
             Datum.Keyed part = SymbolicCollections.empty(List.class);
-            Val element = run.isSingle()
-                    ? run.element()
-                    : ComprehensionOperations.first(
-                            call,
-                            ComprehensionOperations.slice(
-                                    call,
-                                    List.of(run),
-                                    index -> Terms.eq(index, part.variables().get(0))));
+            Val element = elementAt(call, run, part.variables().get(0));
             list = concat(list, part.with(ComprehensionOperations.count(call, List.of(run)), call.datum(element)));
         }
         return SymbolicHeap.immutable(list);
     }
 
+    /** The element that so many others precede; arbitrary if there is none. */
+    private static Val elementAt(Call call, ElementComprehension run, Term place) {
+        if (run.isSingle()) {
+            return run.element();
+        }
+        return IndexInterval.ascending(run.domain())
+                .map(it -> Substitutions.in(run.element(), Map.of(it.index(), Terms.add(it.from(), place))))
+                .orElseGet(() -> ComprehensionOperations.first(
+                        call, ComprehensionOperations.slice(call, List.of(run), index -> Terms.eq(index, place))));
+    }
+
+    /** The length may be any term, as that of a sublist is: the code has made a list of that length. */
     static List<ElementComprehension> indices(Datum.Keyed list) {
         return IntervalComprehensions.of(ZERO, list.extent())
-                .orElseThrow(() ->
-                        new Unreadable("a list or array may be longer than n(); use a length of n() or a constant"));
+                .orElseGet(() -> IntervalComprehensions.ofIntegers(ZERO, list.extent()));
     }
 
     /** The elements of an indexed list or an array, boxed. */

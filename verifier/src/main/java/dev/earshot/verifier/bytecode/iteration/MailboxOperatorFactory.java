@@ -54,7 +54,7 @@ public final class MailboxOperatorFactory implements FirstElementEncoder.Operato
 
     @Override
     public Term declare(Kind kind, Var variable, Term member, Term key, Term rank) {
-        if (!areAvailable()) {
+        if (!areAvailable() && !isOfSender(kind, variable, member, key)) {
             throw new Unreadable(
                     "a choice among the elements of a collection outside update; choose in update and keep the result in a field, or use anyMatch or allMatch");
         }
@@ -71,6 +71,16 @@ public final class MailboxOperatorFactory implements FirstElementEncoder.Operato
             call.model().ranges().tell((Function) ((Apply) result).symbol(), BigInteger.class);
         }
         return result;
+    }
+
+    /** Whether it is the least or largest key in the state of a sender, which is the same for all receivers. */
+    private boolean isOfSender(Kind kind, Var element, Term member, Term key) {
+        Target target = call.target();
+        return target.kind == Target.Kind.SEND
+                && (kind == Kind.MIN || kind == Kind.MAX)
+                && element.sort() != Sort.PID
+                && !call.model().isAltered()
+                && Stream.of(member, key).noneMatch(it -> it.free().contains(target.receiver));
     }
 
     /** The operator of a method of the mailbox. One that the mailbox determines is shared; a choice is made anew. */

@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -60,6 +62,18 @@ final class StreamMeanings {
         }
     }
 
+    /** A range that only fields bound. It is read once the next stage shows which list it indexes. */
+    private record FieldRange(Term from, Term to, Unreadable refusal) implements IterationSources.LazyElements {
+        @Override
+        public List<ElementComprehension> runs(Call now) {
+            throw refusal;
+        }
+    }
+
+    /** The operations that apply a function to the elements from the first on. */
+    private static final Set<String> APPLYING = Set.of(
+            "allMatch", "anyMatch", "noneMatch", "forEach", "forEachOrdered", "filter", "map", "mapToObj", "mapToLong");
+
     private static final Type OBJECT = Type.getType(Object.class);
 
     private final Call call;
@@ -69,7 +83,26 @@ final class StreamMeanings {
     private StreamMeanings(Call call, Method method) {
         this.call = call;
         this.method = method;
-        this.source = IteratorMeanings.take(call, call.argument(0));
+        this.source = bounded(call, method, IteratorMeanings.take(call, call.argument(0)));
+    }
+
+    /** A {@link FieldRange} as the indices of the list that the function of the call reads; any other source as it is. */
+    private static Val bounded(Call call, Method method, Val source) {
+        if (!(source instanceof Val.Opaque view && view.content() instanceof FieldRange range)) {
+            return source;
+        }
+        if (!APPLYING.contains(call.name())) {
+            throw range.refusal();
+        }
+        Var index = Var.fresh("i", Sort.INT);
+        Boxing function = new Boxing(method.getParameterTypes()[0], call.nonNull(1));
+        return IndexedPrefix.of(
+                        call,
+                        index,
+                        range.from(),
+                        path -> function.apply(call.apart().on(path), List.of(Val.of(index, Integer.class))))
+                .map(prefix -> new Val.Sequence(prefix.between(call, range.from(), range.to())))
+                .orElseThrow(range::refusal);
     }
 
     /** A static method that makes a stream. */
@@ -109,13 +142,16 @@ final class StreamMeanings {
     }
 
     private static Val range(Call call, Method method) {
-        Term last = Terms.integer(call.name().equals("range") ? 0 : 1);
-        return new Val.Sequence(
-                IntervalComprehensions.of(call.term(0, Sort.INT), Terms.add(call.term(1, Sort.INT), last))
-                        .filter(runs -> method.getDeclaringClass() == IntStream.class)
-                        .orElseThrow(
-                                () -> call.refusal(
-                                        "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())")));
+        Term from = call.term(0, Sort.INT);
+        Term to = Terms.add(call.term(1, Sort.INT), Terms.integer(call.name().equals("range") ? 0 : 1));
+        Unreadable refusal = call.refusal(
+                "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n()); a field may be the bound if the next function begins with list.get(i)");
+        if (method.getDeclaringClass() != IntStream.class) {
+            throw refusal;
+        }
+        return IntervalComprehensions.of(from, to)
+                .<Val>map(Val.Sequence::new)
+                .orElseGet(() -> IterationSources.view(Iterable.class, new FieldRange(from, to, refusal)));
     }
 
     /** A method of {@code Collectors}. */
