@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,6 +49,7 @@ public final class ConjectureGenerator {
             }
             votes.ballots(value);
             owners(list, value);
+            turns(list, value);
         }
         hints.conditions.forEach(condition -> consequences(list, condition));
         hints.copies.forEach(copy -> sources(list, copy));
@@ -121,7 +123,7 @@ public final class ConjectureGenerator {
         }
     }
 
-    /** What p has stored under the key q is, or was, true of q. */
+    /** What p has stored under the key q is, or was, true of q, unless q lies. */
     private void sources(ConjectureList list, Slot copy) {
         if (copy.term().sort() == Sort.BOOL) {
             Stream.concat(hints.conditions.stream(), hints.flags.stream().map(it -> Test.of(it.term())))
@@ -130,9 +132,24 @@ public final class ConjectureGenerator {
         Stream.concat(hints.values.stream(), hints.inputs.stream())
                 .filter(it ->
                         copy.isValue() && it.term().sort().equals(copy.term().sort()))
-                .forEach(it -> list.implies(List.of(), Test.same(copy, it)));
+                .forEach(source -> hints.ranges.forEach(range -> {
+                    list.implies(List.of(range), Test.same(copy, source));
+                    list.add(
+                            List.of(range, Test.present(copy)),
+                            List.of(list.surely(Test.same(copy, source))),
+                            List.of());
+                }));
         if (!copy.isValue() && copy.term().sort() == Sort.INT) {
             hints.numbers.forEach(it -> list.implies(List.of(), Test.atMost(copy, it)));
+        }
+    }
+
+    /** Where processes lead in the order of their positions, the first that has not failed makes the values agree. */
+    private void turns(ConjectureList list, Slot value) {
+        for (Test hasLed : hints.pastTurns) {
+            Test alive = Test.of(Terms.apply(Vocabulary.ALIVE, Q));
+            list.implies(List.of(hasLed, alive), Test.same(value, value));
+            list.implies(List.of(hasLed, alive, alive.ofQ()), Test.same(value, value));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Operator;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Sorts the integers of an algorithm into kinds, such as ballots, lengths and the numbers of processes. Two integers are
@@ -68,13 +70,17 @@ final class NumberKinds {
                 .forEach(tie -> noteTieBreak(tie, List.of(operator.key()))));
     }
 
-    /** Whether both read the state, and are of different kinds. */
+    /** Whether they are of different kinds, and one reads the state. Anything may be compared with a constant or the phase. */
     boolean areApart(Term one, Term other) {
         List<Object> these = kinds(List.of(one));
         List<Object> those = kinds(List.of(other));
         return one.sort() == Sort.INT
-                && StateSlots.readsState(one)
-                && StateSlots.readsState(other)
+                && (StateSlots.readsState(one) || StateSlots.readsState(other))
+                && Stream.of(one, other)
+                        .map(it -> sources(List.of(it)))
+                        .noneMatch(it -> it.isEmpty()
+                                || it.contains(Vocabulary.PHASE)
+                                || it.stream().anyMatch(Var.class::isInstance))
                 && these.stream().noneMatch(those::contains);
     }
 
@@ -120,7 +126,8 @@ final class NumberKinds {
         return comparisons.contains(test)
                 && ((Apply) test)
                         .arguments().stream()
-                                .allMatch(side -> !Set.of(Vocabulary.PHASE).containsAll(sources(List.of(side))));
+                                .allMatch(side ->
+                                        !Set.of(Vocabulary.PHASE, Function.N).containsAll(sources(List.of(side))));
     }
 
     /** Whether the code tests an equality, or reaches this test only if the two sides are equal. */
@@ -146,7 +153,7 @@ final class NumberKinds {
         return sources(numbers).stream().map(this::root).toList();
     }
 
-    /** What the numbers are computed from, without constants and counts. */
+    /** What the numbers are computed from, without constants. Counts and parameters are of the kind of n. */
     private Set<Object> sources(List<Term> numbers) {
         Set<Object> sources = new LinkedHashSet<>();
         Set<Term> seen = new HashSet<>();
@@ -161,9 +168,10 @@ final class NumberKinds {
         if (number instanceof Var) {
             sources.add(number);
         } else if (number instanceof Apply apply && apply.symbol() instanceof Function function) {
-            if (function.role() != Role.PARAMETER || apply.is(Vocabulary.PHASE)) {
-                sources.add(now.getOrDefault(function, function));
-            }
+            boolean isSize = function.role() == Role.PARAMETER && !apply.is(Vocabulary.PHASE);
+            sources.add(isSize ? Function.N : now.getOrDefault(function, function));
+        } else if (number instanceof Bind) {
+            sources.add(Function.N);
         } else if (number instanceof Apply apply) {
             apply.arguments().forEach(operand -> collect(operand, sources, seen));
         }

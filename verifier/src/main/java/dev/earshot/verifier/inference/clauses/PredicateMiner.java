@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What code and claims compare with, and invariants may therefore use: thresholds, phase numbers, coordinators. */
@@ -62,6 +63,9 @@ public final class PredicateMiner {
 
     /** The functions by which the code turns a process into a number, and so into an index. */
     final Set<Function> numberings = new LinkedHashSet<>();
+
+    /** The numbers, such as the phase, that give the position of the process whose turn it is. */
+    final Set<Term> turns = new LinkedHashSet<>();
 
     /** The constant indices at which code or claims read a list or array, by the Java of that collection. */
     final Map<String, Set<Term>> indices = new HashMap<>();
@@ -157,12 +161,33 @@ public final class PredicateMiner {
                 parameters.forEach(liars -> threshold(reached(threshold, Terms.add(COUNT, Terms.apply(liars))), read)));
     }
 
+    /** That the process had its turn before this one. */
+    static Term isPast(Term turn, Var process) {
+        return Terms.lt(Terms.apply(Function.POSITION, process), turn);
+    }
+
+    private void noticeTurn(Term number) {
+        if (number.free().isEmpty()
+                && Rewriting.functions(number).equals(Set.of(Vocabulary.PHASE))
+                && turns.add(number)) {
+            tests.addAll(instances(isPast(number, ClauseGrammar.P)));
+        }
+    }
+
     private void notice(Term term) {
         if (!(term instanceof Apply apply)) {
             return;
         }
         if (apply.is(Vocabulary.COORDINATOR) || apply.is(Function.IN_TURN)) {
             quantities.addAll(instances(apply));
+        }
+        if (apply.is(Function.IN_TURN)) {
+            noticeTurn(apply.argument(0));
+        }
+        if (apply.is(Operator.EQ)) {
+            IntStream.range(0, 2)
+                    .filter(side -> apply.argument(side) instanceof Apply number && number.is(Function.POSITION))
+                    .forEach(side -> noticeTurn(apply.argument(1 - side)));
         }
         if (apply.is(Function.NUMBER) || apply.is(Function.POSITION)) {
             numberings.add((Function) apply.symbol());

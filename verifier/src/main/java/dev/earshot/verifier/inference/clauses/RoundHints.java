@@ -10,6 +10,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
@@ -19,10 +21,13 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The roles that the rounds give to the slots of a process p: values, the numbers that rank them, and conditions. */
@@ -49,10 +54,16 @@ final class RoundHints {
     /** What the code tests of the phase alone, as in a first ballot that needs no promises. */
     final List<Test> times = new ArrayList<>();
 
+    /** That the turn of q to lead is over. */
+    final List<Test> pastTurns = new ArrayList<>();
+
     /** The processes q among which may be counted: all, the honest ones, or a subgroup. */
     final List<Test> ranges = new ArrayList<>(List.of(Test.ALWAYS));
 
+    private static final int LARGE_GROUP = 120;
+
     private final ClauseGrammar grammar;
+    private final Map<Term, Integer> leastInLargeGroup = new HashMap<>();
     private final AgreedNumbers agreed;
     private final Set<Function> sent = new HashSet<>();
     private final Set<Function> guards = new HashSet<>();
@@ -82,6 +93,7 @@ final class RoundHints {
                 times.addAll(List.of(Test.of(test), Test.of(test).not()));
             }
         }
+        grammar.landmarks.turns.forEach(turn -> pastTurns.add(Test.of(PredicateMiner.isPast(turn, Q))));
         if (system.speaksOf(Vocabulary.ALIVE)) {
             ranges.add(Test.of(Terms.apply(Vocabulary.ALIVE, Q)));
         }
@@ -251,13 +263,29 @@ final class RoundHints {
         return together.stream().anyMatch(it -> it.contains(one) && it.contains(other));
     }
 
-    /** The numbers of the thresholds in guards. Small groups may not tell two apart, so those on the tested fields come first. */
+    /** How many processes of a large group reach a threshold; all if that depends on parameters. */
+    private static int leastInLargeGroup(Term threshold) {
+        if (!Set.of(Function.N).containsAll(Rewriting.functions(threshold))) {
+            return LARGE_GROUP;
+        }
+        Structure group = Structure.of(LARGE_GROUP).build();
+        return (int) IntStream.range(0, LARGE_GROUP)
+                .filter(count -> !Evaluator.holds(PredicateMiner.reached(threshold, Terms.integer(count)), group))
+                .count();
+    }
+
+    /**
+     * The numbers of the thresholds in guards. Small groups may not tell two apart, so those on the tested fields come
+     * first, and then the lower ones: a step soon shows that a lemma says too little, and only a rare run that it says too much.
+     */
     List<Integer> thresholds(Test member) {
         Set<Function> tested = Rewriting.functions(member.term());
         Predicate<Function> isTested = it -> holdsValues(it)
                 ? tested.stream().anyMatch(this::holdsValues)
                 : it.role() == Role.STATE && tested.contains(it);
         return grammar.landmarks.ofSenders.entrySet().stream()
+                .sorted(Comparator.comparing(
+                        guard -> leastInLargeGroup.computeIfAbsent(guard.getKey(), RoundHints::leastInLargeGroup)))
                 .sorted(Comparator.comparing(guard -> guard.getValue().stream().noneMatch(isTested)))
                 .map(guard -> grammar.thresholds.indexOf(guard.getKey()))
                 .toList();

@@ -9,7 +9,9 @@ import dev.earshot.verifier.inference.drafts.CommitBySynod;
 import dev.earshot.verifier.inference.drafts.Cupboard;
 import dev.earshot.verifier.inference.drafts.EmptyHanded;
 import dev.earshot.verifier.inference.drafts.HeadStart;
+import dev.earshot.verifier.inference.drafts.King;
 import dev.earshot.verifier.inference.drafts.NackSynod;
+import dev.earshot.verifier.inference.drafts.PairBallots;
 import dev.earshot.verifier.inference.drafts.QueuedValues;
 import dev.earshot.verifier.inference.drafts.RaftLog;
 import dev.earshot.verifier.inference.drafts.SeenValues;
@@ -74,6 +76,27 @@ class ConjectureFormsTest {
                         "if p.votes.contains(k), some process has initial input = k.value",
                         "if p.votes.contains(k) and q.decided and q.decision != k.value,"
                                 + " more than n/2 have votes.stream.anyMatch(j -> k.ballot < j.ballot)");
+    }
+
+    @Test
+    void ballots_of_a_counter_and_an_owner_rank_votes() {
+        assertThat(plausible(PairBallots.class))
+                .contains("if p.value is set and q.decided and p.value != q.decision, more than n/2 have"
+                        + " accepted.counter > p.accepted.counter"
+                        + " or (accepted.counter = p.accepted.counter and accepted.owner > p.accepted.owner)");
+    }
+
+    @Test
+    void the_simplest_facts_do_not_compare_counters_with_owners() {
+        assertThat(singles(PairBallots.class))
+                .contains("accepted.counter <= promised.counter")
+                .doesNotContain("accepted.counter <= promised.owner", "accepted.owner <= promised.counter");
+    }
+
+    @Test
+    void an_honest_king_has_made_the_values_agree() {
+        assertThat(DraftGrammar.of(Protocol.of(King.class, Map.of("f", 1))).plausible(5, 25))
+                .contains("if q.alive and q.position < phase, p.pref = q.pref");
     }
 
     @Test
