@@ -131,6 +131,7 @@ public final class ObligationProver {
                 scheduler,
                 obligations,
                 session.composed(),
+                session.memory(),
                 session.groups().least());
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }

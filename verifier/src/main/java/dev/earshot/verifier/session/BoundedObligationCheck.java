@@ -55,6 +55,7 @@ public final class BoundedObligationCheck {
     /**
      * Tasks that have not begun.
      *
+     * @param inferred the proofs that inference has found
      * @param least the smallest group that the constraints allow
      */
     public BoundedObligationCheck(
@@ -62,6 +63,7 @@ public final class BoundedObligationCheck {
             VerificationScheduler scheduler,
             List<ProofObligation> obligations,
             ComposedObligations composed,
+            ProofMemory inferred,
             int least) {
         this.composed = composed;
         this.prover = prover;
@@ -74,7 +76,10 @@ public final class BoundedObligationCheck {
         }
         this.searched = new Memo<>(premises -> prover.searched(sequents(premises), least));
         // the counterexample that is shown of a composed obligation is searched anew, with all fields
-        this.searchedAlone = new Memo<>(sequent -> prover.screened(sequent, least));
+        this.searchedAlone = new Memo<>(
+                sequent -> !inferred.isEmpty() && inferred.recalled(sequent).isPresent()
+                        ? prover.screenedAgain(sequent, least)
+                        : prover.screened(sequent, least));
     }
 
     private static Sequent sequent(ProofObligation obligation) {

@@ -130,6 +130,27 @@ public final class Prover {
         return small;
     }
 
+    /**
+     * The same for a sequent that inference has proved, after searching small groups itself. Each group gets a part of
+     * the effort, and none is searched after one that takes more.
+     *
+     * @hidden
+     */
+    @Internal
+    public SmallGroups screenedAgain(Sequent sequent, int least) {
+        SmallGroups small = new SmallGroups(sequent, least);
+        long units = settings.finite().perCheck() / LOOK;
+        for (int n = least; n <= largestChecked(least); n++) {
+            SearchResult search = finite.refuteLikelyValid(sequent, n, units, Math.max(1, units / BRIEF));
+            small.spend(search.effort());
+            small.found(n, search);
+            if (search instanceof SearchResult.Found || FiniteSolver.isHard(search, units)) {
+                break;
+            }
+        }
+        return small;
+    }
+
     private int largestChecked(int least) {
         return Math.max(settings.nCheck(), nearest(least));
     }
