@@ -1,46 +1,88 @@
 #!/usr/bin/env bash
-# What plain `earshot verify` proves of untouched drafts of published algorithms, and the CPU time of the whole report. Linux only.
-# Called by benchmarks/run drafts OTHER_LAUNCHER [DRAFT …]; EARSHOT names the launcher to measure, ./earshot by default.
-# The unit is the other release's verification of the tutorial's LeaderVote, and a process is ended after 6 units.
+# What plain `earshot verify` proves of untouched drafts, and how long their author waits. Nothing else of a draft is printed.
+# Called by benchmarks/run drafts OTHER_LAUNCHER [SOURCES …]; units.sh has the settings. SOURCES are Java files, folders or
+# tar archives of them, or names in cli/src/test/drafts/published. Each file has one algorithm, which is named like the file.
 set -euo pipefail
-export LC_ALL=C
-[ $# -ge 1 ] || { echo 'usage: benchmarks/run drafts OTHER_LAUNCHER [DRAFT …]' >&2; exit 3; }
+[ $# -ge 1 ] || { echo 'usage: benchmarks/run drafts OTHER_LAUNCHER [FILE | FOLDER | ARCHIVE | DRAFT …]' >&2; exit 3; }
+# shellcheck source=benchmarks/units.sh
+. benchmarks/units.sh
 other=$1
 shift
-this=${EARSHOT:-./earshot}
-drafts=cli/src/test/drafts/published
-[ $# -ge 1 ] || set -- "$drafts"/*.java
-work=target/drafts
-rm -rf "$work"
-"$this" list >/dev/null
-"$other" list >/dev/null
-javac -encoding UTF-8 -g -cp specs/target/classes -d "$work/classes" "$drafts"/*.java docs/tutorial/tutorial/LeaderVote.java
-TIMEFORMAT='%U %S'
-seconds=unlimited
+published=cli/src/test/drafts/published
+reports=target/drafts
+[ $# -ge 1 ] || set -- "$published"
 
-# Verifies the class $2 with the launcher $1, and keeps the report.
-verified() (
-  ulimit -t "$seconds"
-  "$1" verify "$2" --classpath "$work/classes" --no-cache >"$work/$2.txt" 2>"$work/$2.err" || :
-)
-
-timed() {
-  { time verified "$@" 2>/dev/null; } 2>&1 | awk '{ print $1 + $2 }'
+# Prints the Java files that an argument stands for.
+sources_of() {
+  local folder=$1
+  case $1 in
+    *.tgz | *.tar | *.tar.gz)
+      folder=$(mktemp -d "$work/archive.XXXXXX")
+      tar -xf "$1" -C "$folder"
+      ;;
+    *) [ -e "$1" ] || folder=$published/$1.java ;;
+  esac
+  [ -e "$folder" ] || { echo "benchmarks/run drafts: there is no file, folder or published draft $1" >&2; exit 3; }
+  find "$folder" -name '*.java' ! -name package-info.java | sort
 }
 
-unit=$(for _ in 1 2 3; do timed "$other" tutorial.LeaderVote; done | sort -n | sed -n 2p)
-seconds=$(awk -v unit="$unit" 'BEGIN { print int(6 * unit) }')
-printf 'unit: %s CPU s, the median of three; the reports are in %s\n\n' "$unit" "$work"
-printf '| draft | safety | termination | CPU, s | units |\n|---|---|---|--:|--:|\n'
-for draft; do
-  name=$(basename "$draft" .java)
-  cpu=$(timed "$this" "published.$name")
-  awk -v name="$name" -v cpu="$cpu" -v unit="$unit" -v claimed="$(grep -c 'spec.termination' "$drafts/$name.java")" '
-    /^PROVED for all n.*  termination  / { ends++ }
+compiled() {
+  javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/classes" "$@" >>"$reports/javac.txt" 2>&1
+}
+
+cpu_of() {
+  awk -v ticks="$(getconf CLK_TCK)" '{ print ($14 + $15) / ticks }' "/proc/$1/stat" 2>/dev/null || :
+}
+
+# Verifies the class $1, and notes the CPU time at which it names an open goal. Once the report is ready, Ctrl-C prints it.
+verified() {
+  local pid line
+  # without job control, a process in the background ignores Ctrl-C
+  set -m
+  (ulimit -t "$seconds" && exec "$this" verify "$1" --classpath "$work/classes" --no-cache --out "$work/out") \
+    >"$reports/$1.txt" 2>"$work/progress" &
+  pid=$!
+  set +m
+  while IFS= read -r line; do
+    printf '%s\n' "$line"
+    case $line in
+      'so far '*'inference has failed'*) cpu_of "$pid" >"$work/goal" ;;
+      'so far '*'the report is ready'*) kill -INT "$pid" || : ;;
+    esac
+  done <"$work/progress" >"$reports/$1.err"
+  wait "$pid"
+}
+
+# Prints whether the report in the file $1 proves all claims but terminations, and whether it proves those too.
+outcome() {
+  awk '
+    /^[A-Z].*  termination  / { open_ends += $1 != "PROVED" }
     /^RESULT / { reported = 1; for (i = 2; i <= NF; i++) { split($i, pair, "="); count[pair[1]] = pair[2] } }
     END {
-      open = count["claims"] - count["proved"] - count["reached"] - (claimed - ends)
-      safety = !reported ? "no report" : count["refused"] ? "refused" : open ? "not proved" : "proved"
-      printf "| %s | %s | %s | %.1f | %.2f |\n", name, safety, !claimed ? "" : ends == claimed ? "proved" : "not proved", cpu, cpu / unit
-    }' "$work/published.$name.txt"
+      open = count["claims"] - count["proved"] - count["reached"]
+      safe = !reported ? "no report" : count["refused"] ? "refused" : open <= open_ends ? "yes" : count["refuted"] ? "refuted" : "no"
+      printf "%s | %s", safe, safe == "yes" && !open ? "yes" : "no"
+    }' "$1"
+}
+
+rm -rf "$reports"
+mkdir -p "$reports"
+mkfifo "$work/progress"
+for argument; do sources_of "$argument"; done >"$work/sources"
+mapfile -t sources <"$work/sources"
+# a draft that does not compile must not keep the others from running
+compiled "${sources[@]}" || for source in "${sources[@]}"; do compiled "$source" || :; done
+measure_unit "$other" 7
+
+printf '| draft | safe | complete | CPU until the open goal, s | CPU until the report, s | units |\n|---|---|---|--:|--:|--:|\n'
+for source in "${sources[@]}"; do
+  name=$(basename "$source" .java)
+  class=$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$source")$name
+  if [ ! -f "$work/classes/${class//.//}.class" ]; then
+    printf '| %s | does not compile | no | | | |\n' "$name"
+    continue
+  fi
+  : >"$work/goal"
+  timed verified "$class"
+  print_row "$name | $(outcome "$reports/$class.txt") | $(<"$work/goal")"
 done
