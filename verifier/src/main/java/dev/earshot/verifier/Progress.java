@@ -103,7 +103,7 @@ public interface Progress {
     default void searched() {}
 
     /**
-     * The search for invariants has left a goal open. Its lemmas are checked next, and the long searches for runs follow.
+     * The search for invariants has given up a goal. It tries the other claims briefly, and the long searches for runs follow.
      *
      * @param goal the name of the first obligation that is open
      * @param step an executed counterexample to it

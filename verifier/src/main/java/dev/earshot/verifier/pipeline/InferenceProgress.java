@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -20,28 +21,38 @@ import java.util.stream.Stream;
 /** Tells the goal of a search, and each claim whose last open obligation it closes. */
 final class InferenceProgress implements InvariantSearchListener {
     /** Most searches that succeed have ended before they spend this fraction of their effort. */
-    private static final int SHARE_OF_LONG = 8;
+    private static final int SHARE_OF_LONG = 3;
+
+    /** The same for a search that has given up several lemmas, as one for a false claim must. */
+    private static final int SHARE_OF_TROUBLED = 8;
+
+    private static final int SEVERAL = 3;
 
     private final ObligationContext<?> stated;
     private final long effort;
     private final List<InvariantSearch.Invariant> known;
     private final List<ProofObligation> open;
     private final Consumer<Suspicion> suspected;
+    private final BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed;
     private final Set<String> untold = new LinkedHashSet<>();
     private LongSupplier spentSoFar = () -> 0;
+    private int lemmasGivenUp;
 
     /**
      * @param known the invariants that the search starts from
      * @param decided the obligations with these
      * @param suspected is given each sign that a claim is false, perhaps many times
+     * @param failed is given the first goal that the search gives up
      */
     InferenceProgress(
             ObligationContext<?> stated,
             long effort,
             List<InvariantSearch.Invariant> known,
             ObligationDecisions decided,
-            Consumer<Suspicion> suspected) {
+            Consumer<Suspicion> suspected,
+            BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed) {
         this.suspected = suspected;
+        this.failed = failed;
         this.stated = stated;
         this.effort = effort;
         this.known = known;
@@ -62,7 +73,7 @@ final class InferenceProgress implements InvariantSearchListener {
     @Override
     public void at(int done, int total, String task) {
         stated.progress.at(done, total, task);
-        if (spentSoFar.getAsLong() > effort / SHARE_OF_LONG) {
+        if (spentSoFar.getAsLong() > effort / (lemmasGivenUp < SEVERAL ? SHARE_OF_LONG : SHARE_OF_TROUBLED)) {
             suspected.accept(Suspicion.LONG_INFERENCE);
         }
     }
@@ -77,6 +88,19 @@ final class InferenceProgress implements InvariantSearchListener {
     @Override
     public void triesAtLength(Optional<String> lemma) {
         stated.progress.attempting(lemma);
+    }
+
+    @Override
+    public void givesUp(InvariantSearch.FirstOpenGoal goal, InvariantSearch.StopReason reason) {
+        // after a search from saved lemmas, one without them follows
+        if (known.isEmpty() && !stated.scheduler.isCancelled()) {
+            failed.accept(goal, reason);
+        }
+    }
+
+    @Override
+    public void givesUpLemma() {
+        lemmasGivenUp++;
     }
 
     @Override

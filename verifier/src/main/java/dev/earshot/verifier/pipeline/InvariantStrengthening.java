@@ -89,11 +89,17 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         Prover prover = stated.scheduler.prover(stated.options.proving());
         double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
         long effort = (long) (share * InvariantSearch.EFFORT);
-        InferenceProgress progress = new InferenceProgress(stated, effort, known, decided, suspicion -> {
-            if (findsRun.test(suspicion)) {
-                prover.cancel();
-            }
-        });
+        InferenceProgress progress = new InferenceProgress(
+                stated,
+                effort,
+                known,
+                decided,
+                suspicion -> {
+                    if (findsRun.test(suspicion)) {
+                        prover.cancel();
+                    }
+                },
+                this::tellOpen);
         progress.tell(progress.with(List.of(), List.of()));
         InvariantSearch.InferenceResult found;
         try {
@@ -116,15 +122,12 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             case STUCK, EXHAUSTED -> List.of(advice(found.ending()));
             case REFUTED -> List.of("inference stopped, as one of its random runs breaks a claim; try earshot sample");
         };
-        // after a search from saved lemmas, one without them follows
-        if (known.isEmpty() && !stated.scheduler.isCancelled()) {
-            found.open()
-                    .ifPresent(open -> stated.progress.gaveUp(
-                            open.obligation().name(),
-                            OpenGoalExample.executed(stated, open),
-                            String.join("; ", notes)));
-        }
+
         return proved(progress.with(found.invariants(), found.steps()), found.open(), notes);
+    }
+
+    private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {
+        stated.progress.gaveUp(open.obligation().name(), OpenGoalExample.executed(stated, open), advice(reason));
     }
 
     /** Promises no more than the search can do: it finds nothing about the state of which it cannot speak. */

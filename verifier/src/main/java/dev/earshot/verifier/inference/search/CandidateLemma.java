@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
+import dev.earshot.verifier.inference.clauses.ClauseGrammar;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.BitSet;
@@ -44,6 +45,10 @@ final class CandidateLemma {
             } catch (IllegalArgumentException e) {
                 return false;
             }
+        }
+
+        boolean relatesProcesses() {
+            return term() instanceof Bind all && all.variables().contains(ClauseGrammar.Q);
         }
 
         boolean counts() {
@@ -125,9 +130,8 @@ final class CandidateLemma {
     /** Whether nothing is known against it at the point. */
     boolean isPlausible(int point, ReachableStateSamples examples) {
         if (!isRejected(point) && clause.isPresent()) {
-            List<LiteralValuation> views = examples.at(point);
-            rejected.set(point, clause.get().excludes(views.subList(passed.getOrDefault(point, 0), views.size())));
-            passed.put(point, views.size());
+            rejected.set(point, examples.contradictAfter(passed.getOrDefault(point, 0), clause.get(), point));
+            passed.put(point, examples.at(point).size());
         }
         return !isRejected(point);
     }

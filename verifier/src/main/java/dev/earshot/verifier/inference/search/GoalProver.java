@@ -89,6 +89,17 @@ final class GoalProver {
         return Optional.of(needed);
     }
 
+    /** The lemmas of its support that the proof of a goal has used, as far as the solver tells. */
+    List<CandidateLemma.AtPoint> used(ProofGraphNode goal) {
+        budget.spend(InferenceBudget.QUESTION);
+        return memory.recalled(goals.sequent(goal, goal.support))
+                .map(proof -> prover.core(proof.certificate()))
+                .map(core -> goal.support.stream()
+                        .filter(it -> core.contains(goals.label(it)))
+                        .toList())
+                .orElse(goal.support);
+    }
+
     /** Instances by models prove most goals, and tell at no cost which lemmas they have used. */
     private static List<ProofStrategy> first(Sequent sequent) {
         return Stream.concat(

@@ -127,7 +127,11 @@ final class InductionChecker implements AutoCloseable {
 
     /** Searches the usual groups, and those in which the goal has had a counterexample; the smallest first. */
     Answer check(ProofGraphNode goal, List<CandidateLemma.AtPoint> assumed) {
-        return check(goal, assumed, searched(goal));
+        return goal.overlooked.stream()
+                .filter(it -> assumed.stream().noneMatch(lemma -> lemma.isFalseIn(it)))
+                .findFirst()
+                .map(step -> new Answer(Optional.of(() -> step), step.n(), List.of(), false, false))
+                .orElseGet(() -> check(goal, assumed, searched(goal)));
     }
 
     /** A group of three has most counterexamples of a larger one, and the solver soon finishes it. */

@@ -52,14 +52,23 @@ final class InferenceBudget {
         spend(units / LEMMAS_GIVEN_UP);
     }
 
+    boolean isCancelled() {
+        return isCancelled.getAsBoolean();
+    }
+
     long spent() {
         return spent;
+    }
+
+    /** Adds work that must not be interrupted. The next {@link #spend} notices whether it was too much. */
+    void charge(long more) {
+        spent += more;
     }
 
     /** @throws BudgetSpentException if there are not so many units left */
     void spend(long more) {
         spent += more;
-        if (spent > limit || isCancelled.getAsBoolean()) {
+        if (spent > limit || isCancelled()) {
             throw new BudgetSpentException();
         }
     }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -45,8 +46,9 @@ public final class InvariantSearch {
 
     private static final int LAST_CHEAP_GROUP = 5;
 
+    private static final double SHARE_OF_SAFETY = 0.7;
     private static final double SHARE_OF_TERMINATION = 0.5;
-    private static final double SHARE_AFTER_FAILURE = 0.125;
+    private static final double SHARE_AFTER_FAILURE = 0.0625;
 
     /** Why a search has ended. */
     public enum StopReason {
@@ -200,10 +202,19 @@ public final class InvariantSearch {
             InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget);
             Set<String> taken = FoundNames.taken(system);
             taken.addAll(reserved.names());
+            Supplier<SpecStatementWriter> naming = () -> new SpecStatementWriter(protocol, parts, taken);
+            Map<Integer, FirstOpenGoal> byLemmas = new HashMap<>();
+            Function<ProofObligation, FirstOpenGoal> explaining = failed -> {
+                List<GuidedClaim> found = search.invariants(naming.get()).stream()
+                        .map(Invariant::claim)
+                        .toList();
+                return byLemmas.computeIfAbsent(
+                        graph.proved(any -> true).size(),
+                        any -> OpenClaimExplainer.of(failed, system.withFound(found), graph::believed, prover, groups));
+            };
             StopReason ending = groups.isEmpty()
                     ? StopReason.STUCK
-                    : search.pursueAll(
-                            reserved.proved(), progress, () -> new SpecStatementWriter(protocol, parts, taken));
+                    : search.pursueAll(reserved.proved(), progress, naming, explaining);
             if (prover.isCancelled() || ending == StopReason.REFUTED) {
                 return new InferenceResult(
                         prover.isCancelled() ? StopReason.CANCELLED : ending,
@@ -216,20 +227,12 @@ public final class InvariantSearch {
                         0,
                         budget.spent());
             }
-            SpecStatementWriter statements = new SpecStatementWriter(protocol, parts, taken);
-            ProgramPoints points = goals.points;
-            List<Invariant> invariants = statements.of(graph.proved(point -> !points.isGap(point)));
-            RoundSystem stronger =
-                    system.withFound(invariants.stream().map(Invariant::claim).toList());
-            Optional<FirstOpenGoal> open = search.failed.stream()
-                    .findFirst()
-                    .map(it -> OpenClaimExplainer.of(it, stronger, graph::believed, prover, groups));
             return new InferenceResult(
                     ending,
-                    invariants,
-                    statements.steps(graph.proved(points::isGap), points),
+                    search.invariants(naming.get()),
+                    search.steps(naming.get()),
                     search.closed,
-                    open,
+                    search.failed.stream().findFirst().map(explaining),
                     pool.size(),
                     examples.states(),
                     supporter.counterexamples(),
@@ -270,8 +273,19 @@ public final class InvariantSearch {
                 .toList();
     }
 
+    private List<Invariant> invariants(SpecStatementWriter statements) {
+        return statements.of(graph.proved(point -> !goals.points.isGap(point)));
+    }
+
+    private List<GoodRoundLemma> steps(SpecStatementWriter statements) {
+        return statements.steps(graph.proved(goals.points::isGap), goals.points);
+    }
+
     private StopReason pursueAll(
-            Set<String> proved, InvariantSearchListener listener, Supplier<SpecStatementWriter> naming) {
+            Set<String> proved,
+            InvariantSearchListener listener,
+            Supplier<SpecStatementWriter> naming,
+            Function<ProofObligation, FirstOpenGoal> explaining) {
         StopReason ending = StopReason.PROVED;
         for (InductionGoals.TargetObligation wanted : goals.wanted.stream()
                 .filter(it -> !proved.contains(it.obligation().name()))
@@ -283,29 +297,34 @@ public final class InvariantSearch {
             }
             budget.startGoal(share(obligation));
             listener.pursues(obligation, budget::spent);
-            try {
-                if (!pursue(wanted)) {
-                    failed.add(obligation);
-                    ending = ending == StopReason.PROVED ? StopReason.STUCK : ending;
-                } else if (closed.contains(obligation.name())) {
-                    ProgramPoints points = goals.points;
-                    listener.closed(
-                            obligation,
-                            naming.get().of(graph.proved(point -> !points.isGap(point))),
-                            naming.get().steps(graph.proved(points::isGap), points));
+            StopReason outcome = outcome(wanted);
+            if (outcome == StopReason.REFUTED || outcome == StopReason.CANCELLED) {
+                return outcome;
+            }
+            if (outcome != StopReason.PROVED) {
+                failed.add(obligation);
+                if (ending == StopReason.PROVED) {
+                    ending = outcome;
+                    listener.givesUp(explaining.apply(obligation), outcome);
                 }
-            } catch (InferenceBudget.BudgetSpentException e) {
-                failed.add(obligation);
-                ending = ending == StopReason.PROVED ? StopReason.EXHAUSTED : ending;
-            } catch (ArithmeticException e) {
-                // candidates are evaluated in long, which a counterexample can exceed
-                failed.add(obligation);
-                ending = ending == StopReason.PROVED ? StopReason.STUCK : ending;
-            } catch (ReachableStateSamples.Refuted e) {
-                return StopReason.REFUTED;
+            } else if (closed.contains(obligation.name())) {
+                listener.closed(obligation, invariants(naming.get()), steps(naming.get()));
             }
         }
         return ending;
+    }
+
+    private StopReason outcome(InductionGoals.TargetObligation wanted) {
+        try {
+            return pursue(wanted) ? StopReason.PROVED : StopReason.STUCK;
+        } catch (InferenceBudget.BudgetSpentException e) {
+            return budget.isCancelled() ? StopReason.CANCELLED : StopReason.EXHAUSTED;
+        } catch (ArithmeticException e) {
+            // candidates are evaluated in long, which a counterexample can exceed
+            return StopReason.STUCK;
+        } catch (ReachableStateSamples.Refuted e) {
+            return StopReason.REFUTED;
+        }
     }
 
     /** Once a claim is open, the author is waiting to hear of it. A termination is worth less than safety. */
@@ -313,7 +332,7 @@ public final class InvariantSearch {
         if (!failed.isEmpty()) {
             return SHARE_AFTER_FAILURE;
         }
-        return obligation.kind() == Obligation.Kind.LINK ? SHARE_OF_TERMINATION : 1;
+        return obligation.kind() == Obligation.Kind.LINK ? SHARE_OF_TERMINATION : SHARE_OF_SAFETY;
     }
 
     /** What all proofs rest on comes first, then safety. */

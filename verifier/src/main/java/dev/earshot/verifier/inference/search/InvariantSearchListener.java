@@ -25,8 +25,14 @@ public interface InvariantSearchListener extends Workers.Told {
     /** The prover begins its long attempts at the lemma with this name; without a name, it has ended them. */
     default void triesAtLength(Optional<String> lemma) {}
 
+    /** A lemma has turned out to be false, or too hard to prove. */
+    default void givesUpLemma() {}
+
     /** A step of the induction holds in small groups and fails in a larger one, as it does with a wrong threshold. */
     default void failsInLargeGroup() {}
+
+    /** The first goal has failed. The search goes on with the other claims, each with a small part of the budget. */
+    default void givesUp(InvariantSearch.FirstOpenGoal goal, InvariantSearch.StopReason reason) {}
 
     /** The search has proved an obligation. The lemmas are those of all its proofs so far. */
     default void closed(

@@ -3,9 +3,13 @@ package dev.earshot.verifier.inference.search;
 import static dev.earshot.verifier.inference.search.SupportingLemmaFinder.joined;
 
 import dev.earshot.verifier.inference.search.GoalProver.Attempt;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -127,6 +131,35 @@ final class ProofEscalation {
                 .filter(it -> !it.counts() && it.lemma().property.isEmpty())
                 .toList();
         return isProved(goal, List.of(), goal.form.isComposed() ? Attempt.GLANCE : Attempt.BRIEF) || cut(goal);
+    }
+
+    /**
+     * Proves goals again without the lemmas that no proof has used, so that the report does not list those.
+     *
+     * @param known the lemmas of earlier proofs
+     * @param establishing gives the proved goals of each other lemma on which the root rests
+     */
+    void dropUnused(
+            ProofGraphNode root,
+            Set<CandidateLemma.AtPoint> known,
+            Function<CandidateLemma.AtPoint, List<ProofGraphNode>> establishing) {
+        Set<CandidateLemma.AtPoint> used = new HashSet<>(known);
+        List<ProofGraphNode> goals = new ArrayList<>(List.of(root));
+        for (int i = 0; i < goals.size(); i++) {
+            if (!used.containsAll(goals.get(i).support)) {
+                prover.used(goals.get(i)).stream()
+                        .filter(used::add)
+                        .map(establishing)
+                        .forEach(goals::addAll);
+            }
+        }
+        for (ProofGraphNode goal : goals) {
+            List<CandidateLemma.AtPoint> fewer =
+                    goal.support.stream().filter(used::contains).toList();
+            if (fewer.size() < goal.support.size() && prover.proves(goal, fewer, Attempt.GLANCE)) {
+                goal.support = fewer;
+            }
+        }
     }
 
     private boolean isBound(CandidateLemma.AtPoint lemma) {

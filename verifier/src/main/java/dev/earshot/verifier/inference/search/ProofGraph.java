@@ -72,8 +72,11 @@ final class ProofGraph {
             }
         }
 
+        /** Of the open goals, those of the doubtful lemmas come first: if one is false, the work on the others may be in vain. */
         Optional<ProofGraphNode> first(Status status) {
-            return goals.stream().filter(it -> it.status == status).findFirst();
+            return goals.stream()
+                    .filter(it -> it.status == status)
+                    .min(Comparator.comparingInt(it -> status == Status.OPEN ? credit(it) : 0));
         }
 
         /** The lemmas that the goal may assume at no further cost. */
@@ -104,6 +107,18 @@ final class ProofGraph {
                 .filter(ProofGraph::isProperty)
                 .map(it -> new CandidateLemma(it, goals.rounds()))
                 .toList();
+    }
+
+    /** The lower, the more often such a lemma is false. What is claimed has the lowest, as its lemmas hang on it. */
+    private int credit(ProofGraphNode goal) {
+        if (goal.isClaimed()) {
+            return 0;
+        }
+        CandidateLemma.AtPoint kept = goal.keeps.orElseThrow();
+        if (!pool.isConjectured(kept.lemma())) {
+            return 1;
+        }
+        return kept.relatesProcesses() && !kept.counts() ? 2 : 3;
     }
 
     static boolean isProperty(GuidedClaim claim) {
@@ -140,7 +155,7 @@ final class ProofGraph {
             }
             Optional<ProofGraphNode> next = open.or(() -> closure.first(Status.SUPPORTED));
             if (next.isEmpty()) {
-                proved.addAll(closure.lemmas);
+                finish(root);
                 return true;
             }
             ProofGraphNode goal = next.get();
@@ -163,6 +178,16 @@ final class ProofGraph {
         }
     }
 
+    /** Keeps the lemmas of a goal whose proof is complete. */
+    private void finish(ProofGraphNode root) {
+        try {
+            escalation.dropUnused(root, proved, lemma -> nodes.getOrDefault(lemma, List.of()));
+        } catch (InferenceBudget.BudgetSpentException e) {
+            // the proof stands with the lemmas that it has
+        }
+        proved.addAll(new Closure(root).lemmas);
+    }
+
     /** Finds the support of an open goal, or the proof of a supported one; false if the goal has failed. */
     private boolean advance(ProofGraphNode goal, Closure closure) {
         return goal.status == Status.OPEN
@@ -174,6 +199,7 @@ final class ProofGraph {
     private boolean reject(CandidateLemma.AtPoint failed, ProofObligation obligation) {
         CandidateLemma lemma = failed.lemma();
         boolean isRefuted = !isPlausible(failed);
+        progress.givesUpLemma();
         pool.giveUp(failed);
         if (!isRefuted && !goals.points.isGap(failed.point()) && !pool.isBasic(lemma)) {
             // to establish it anew in each phase takes lemmas that merely restate it

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.ProofObligation;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +36,9 @@ final class ProofGraphNode {
     List<CandidateLemma.AtPoint> perhaps = List.of();
     /** The counterexamples to its present form. */
     CounterexampleCover cover = new CounterexampleCover();
+    /** Those that the solver found only after it had given up on them. */
+    final List<Structure> overlooked = new ArrayList<>();
+
     /** Whether small groups take long to tell that it holds. */
     boolean isCostly;
     /** Whether the solver has given up on it and the prover has failed, so that the solver gets more effort. */
@@ -68,6 +73,7 @@ final class ProofGraphNode {
     void restate(GoalForm other) {
         form = other;
         cover = new CounterexampleCover();
+        overlooked.clear();
         setbacks = 0;
         isHard = false;
         reopen();

@@ -56,6 +56,7 @@ final class ReachableStateSamples {
     private static final int USUAL_PHASE = 4;
 
     private static final int CHUNK = 64;
+    private static final int VIEWS_PER_UNIT = 16;
 
     /** Ends a search when a run breaks a claim, which no invariant can mend. */
     static final class Refuted extends RuntimeException {
@@ -140,12 +141,21 @@ final class ReachableStateSamples {
 
     /** Whether a view at the point violates the clause. One that has violated another clause is asked first. */
     boolean contradict(CandidateClause clause, int point) {
+        return contradictAfter(0, clause, point);
+    }
+
+    /** The same for a clause that has passed the first so many views. */
+    boolean contradictAfter(int passed, CandidateClause clause, int point) {
         List<LiteralValuation> all = at(point);
+        if (passed == all.size()) {
+            return false;
+        }
         List<LiteralValuation> telling = objecting.computeIfAbsent(point, any -> new ArrayList<>());
         if (clause.excludes(telling)) {
             return true;
         }
-        for (int from = 0; from < all.size(); from += CHUNK) {
+        for (int from = passed; from < all.size(); from += CHUNK) {
+            budget.charge(CHUNK / VIEWS_PER_UNIT);
             List<LiteralValuation> chunk = all.subList(from, Math.min(all.size(), from + CHUNK));
             if (clause.excludes(chunk)) {
                 chunk.stream()

@@ -126,14 +126,14 @@ final class SupportingLemmaFinder {
         }
         List<CandidateLemma.AtPoint> sure =
                 answer.needed().stream().filter(free::contains).toList();
-        return Optional.of(sufficient(goal, joined(sure, chosen), joined(known, chosen)));
+        return sufficient(goal, joined(sure, chosen), joined(known, chosen)).or(() -> support(goal, free, likely));
     }
 
     /**
      * Adds one of the known lemmas against each counterexample. Where the solver takes long to tell that a goal holds,
-     * it is still quick to find those.
+     * it is still quick to find those. Empty if none of the lemmas excludes one, which the solver had overlooked.
      */
-    private List<CandidateLemma.AtPoint> sufficient(
+    private Optional<List<CandidateLemma.AtPoint>> sufficient(
             ProofGraphNode goal, List<CandidateLemma.AtPoint> start, List<CandidateLemma.AtPoint> known) {
         List<CandidateLemma.AtPoint> needed = new ArrayList<>(start);
         goal.keeps.filter(it -> known.contains(it) && !start.contains(it)).ifPresent(needed::add);
@@ -143,13 +143,16 @@ final class SupportingLemmaFinder {
             if (step.isEmpty()) {
                 break;
             }
-            needed.addAll(known.stream()
+            Optional<CandidateLemma.AtPoint> excluding = known.stream()
                     .filter(it -> !needed.contains(it) && it.isFalseIn(step.get()))
-                    .findFirst()
-                    .map(List::of)
-                    .orElse(known));
+                    .findFirst();
+            if (excluding.isEmpty() && goal.overlooked.size() < MOST_NEW) {
+                goal.overlooked.add(step.get());
+                return Optional.empty();
+            }
+            needed.addAll(excluding.map(List::of).orElse(known));
         }
-        return needed.stream().distinct().toList();
+        return Optional.of(needed.stream().distinct().toList());
     }
 
     static List<CandidateLemma.AtPoint> joined(List<CandidateLemma.AtPoint> one, List<CandidateLemma.AtPoint> other) {

@@ -7,6 +7,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.inference.drafts.PairBallots;
 import dev.earshot.verifier.inference.search.ConjectureGeneratorTest.Motions;
 import dev.earshot.verifier.inference.search.InvariantSearch.InferenceResult;
 import dev.earshot.verifier.inference.search.InvariantSearch.Invariant;
@@ -20,6 +21,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,15 @@ class PhaseSearchTest {
                         .memory()
                         .recalled(composed.sequent(it))
                         .isPresent());
+    }
+
+    @Tag("heavy")
+    @Test
+    void ballots_that_are_pairs_get_their_lemmas() {
+        assertThat(searched(Protocol.of(PairBallots.class, Map.of()), Settings.USUAL)
+                        .found()
+                        .statements())
+                .anyMatch(it -> it.contains("accepted.owner() > p.accepted.owner()"));
     }
 
     @Tag("heavy")
