@@ -10,7 +10,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 this=${EARSHOT:-$root/earshot}
 other=$(realpath "$1")
 shift
-[ $# -gt 0 ] || set -- last-voting paxos leader-vote nothing spin floor seven
+[ $# -gt 0 ] || set -- last-voting paxos leader-vote nothing flood spin start floor seven
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
@@ -60,6 +60,11 @@ for row; do
       pair tutorial.LeaderVote --n 5 --classpath classes
       ;;
     nothing) pair LatticeAgreement --n 4 ;;
+    flood) pair KSetFloodMin --n 8 -P f=3 -P k=3 --values 4 --claim 'at most k values are decided' ;;
+    start)
+      explore this OneThirdRule --n 2 --claim agreement
+      explore this LastVoting --n 2 "${three[@]}"
+      ;;
     spin)
       explore this LastVoting --n 5 "${three[@]}"
       measure 'Spin: n = 5, with its compilation' with_spin 5
