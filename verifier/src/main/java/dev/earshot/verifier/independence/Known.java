@@ -121,6 +121,14 @@ final class Known {
         return stating || owner.isInterface() && !name.equals("none") ? Use.NOTHING : Use.ANYTHING;
     }
 
+    /**
+     * Whether a lambda of the model looks at processes only through the terms that it captured. That is "values are inputs" of
+     * {@link Consensus#claim}; the other claims of that class read the output.
+     */
+    static boolean callsOnlyWhatItCaptured(String owner, String method) {
+        return owner.equals(Consensus.class.getName().replace('.', '/')) && method.startsWith("lambda$claim$");
+    }
+
     /** Whether identity coincides with equality of content for this type, or it is a process type. */
     static boolean isComparedByIdentity(String internalName, Predicate<String> isEnum) {
         return internalName.equals("dev/earshot/specs/Pid")

@@ -219,7 +219,9 @@ final class LastingObjects {
             Signature code =
                     new Signature(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature());
             lambdas.add(code);
-            reach.invoke(code, because, at.where());
+            if (!Known.callsOnlyWhatItCaptured(code.owner(), code.name())) {
+                reach.invoke(code, because, at.where());
+            }
             for (int i = 0; i < form.getCapturedArgCount(); i++) {
                 open.add(new Open(form.getCapturedArg(i), "what " + at.where() + " captured", at.because()));
             }

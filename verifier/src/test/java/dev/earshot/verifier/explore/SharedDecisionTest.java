@@ -63,6 +63,10 @@ class SharedDecisionTest {
                                         SAFETY
                                                 + "spec.property(\"together\", g -> !Consensus.<SELF>someDecided().holds(g));"),
                                 deciding(
+                                        "the value that must be an input reads it",
+                                        "if (left == 2 && in.isComplete()) decide(in.min());",
+                                        "Consensus.claim(spec, p -> p.left == 0 && !p.decided() && p.id().index() == 1 ? 7 : p.x); spec.assume(\"first\", g -> g.heardCount(g.at(Pid.of(0))) == g.n());"),
+                                deciding(
                                         "a reachability claim reads it",
                                         SMALLEST,
                                         SAFETY + "spec.reachable(\"apart\", Consensus.someDecided());")),
@@ -110,7 +114,7 @@ class SharedDecisionTest {
         String goal = ".when(PerRound.complete()).then(\"decided\", Consensus.allDecided());";
         Map<String, Protocol<?>> protocols = Sketch.compiled(
                 List.of(
-                        deciding("all decide", SMALLEST, SAFETY + late + ".then()" + goal),
+                        deciding("all decide", SMALLEST, "Consensus.claim(spec, p -> p.x);" + late + ".then()" + goal),
                         // one process decides at once, and the other may have missed its only chance
                         deciding(
                                 "one is left out",
