@@ -143,4 +143,9 @@ public final class Exploring {
                 length > most ? "…" : "",
                 decades);
     }
+
+    /** The CPU time of this process so far. */
+    static double cpuSeconds() {
+        return OS.getProcessCpuTime() / 1e9;
+    }
 }

@@ -16,16 +16,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How exploring grows with n: every claim of some algorithms, two values, with and without reductions, from n = 2 until
  * one exploration takes longer than a limit. Prints a table and writes a picture of it.
  *
- * <p>Arguments: the limit in seconds (5), the file of the picture (docs/growth.svg), and names of algorithms.
+ * <p>Arguments: the limit in CPU seconds (5), the file of the picture (docs/growth.svg), and names of algorithms.
  */
 public final class Growth {
     private static final List<String> NAMES =
             List.of("OneThirdRule", "UniformVoting", "BenOr", "FloodMin", "LastVoting");
+
+    /** To read the CPU time takes a system call. */
+    private static final long NANOS_BETWEEN_LOOKS = 20_000_000;
 
     private Growth() {}
 
@@ -67,12 +71,13 @@ public final class Growth {
     private static Optional<Point> point(String name, int n, boolean reduced, double limit) {
         Protocol<?> protocol = Catalog.find(name).orElseThrow().load(n, Map.of());
         ExplorationOptions.Budget budget = ExplorationOptions.of(n).budget();
+        // with a budget of time, the explorer chooses no bound of its own
         ExplorationOptions all = ExplorationOptions.of(n)
                 .withBudget(new ExplorationOptions.Budget(
-                        budget.states(), budget.bytes(), Optional.of(Duration.ofMillis((long) (1000 * limit)))));
+                        budget.states(), budget.bytes(), Optional.of(Duration.ofDays(1))));
         ExplorationOptions options = reduced ? all : all.withoutRenaming();
         Exploration[] found = {null};
-        Exploring.Cost cost = Exploring.Cost.of(() -> found[0] = Explorer.explore(protocol, options));
+        Exploring.Cost cost = Exploring.Cost.of(() -> found[0] = Explorer.explore(protocol, limited(options, limit)));
         if (found[0] instanceof Exploration.Exhausted) {
             return Optional.empty();
         }
@@ -80,6 +85,22 @@ public final class Growth {
             throw new AssertionError(name + " among " + n + " does not hold: " + found[0].summary());
         }
         return Optional.of(new Point(n, found[0].summary().tally(), cost.cpu()));
+    }
+
+    /** The options with a limit in CPU seconds from now, so that the load of the machine does not decide the last n. */
+    private static ExplorationOptions limited(ExplorationOptions options, double limit) {
+        double end = Exploring.cpuSeconds() + limit;
+        AtomicLong nextLook = new AtomicLong(System.nanoTime());
+        return options.watchedBy(
+                () -> {
+                    if (System.nanoTime() < nextLook.get()) {
+                        return false;
+                    }
+                    boolean isOver = Exploring.cpuSeconds() > end;
+                    nextLook.set(System.nanoTime() + (isOver ? 0 : NANOS_BETWEEN_LOOKS));
+                    return isOver;
+                },
+                progress -> {});
     }
 
     /** A row for each n, both lines of an algorithm beside each other. */
