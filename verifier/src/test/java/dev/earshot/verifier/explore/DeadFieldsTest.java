@@ -174,6 +174,16 @@ class DeadFieldsTest {
 
     @Tag("medium")
     @Test
+    void a_send_that_resets_a_dead_field_is_refused() throws Exception {
+        Protocol<?> protocol = Sketch.compiled(List.of(late("", "", "if (left == 0) kept = 0;", "", NEVER_ONE)), folder)
+                .get("");
+
+        assertThatThrownBy(() -> Sketch.explored(protocol, Sketch.among(2)))
+                .hasMessageContaining("send changed the state");
+    }
+
+    @Tag("medium")
+    @Test
     void a_stale_read_counts_also_if_the_last_claim_of_the_search_catches_it() throws Exception {
         Protocol<?> protocol = Sketch.compiled(
                         List.of(late(

@@ -63,6 +63,8 @@ public final class FieldTrace {
         private final int round;
         /** The fields that are neither known to be live nor written. */
         private long untouched;
+        /** Other code than an update is refused if it changes a field, and whether a write does depends on the old value. */
+        private boolean isUpdate;
 
         private Watch(int round, int local) {
             this.node = node(round, local);
@@ -76,10 +78,15 @@ public final class FieldTrace {
             long field = 1L << (access < 0 ? ~access : access);
             if ((untouched & field) != 0) {
                 untouched &= ~field;
-                if (access >= 0) {
+                if (access >= 0 || !isUpdate) {
                     read(node, field);
                 }
             }
+        }
+
+        /** The code that runs next is an update, whose writes are no reads. */
+        public void beginUpdate() {
+            isUpdate = true;
         }
 
         /** An update has led to this local state. */

@@ -565,6 +565,9 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
             }
         }
         executions++;
+        if (watch != null) {
+            watch.beginUpdate();
+        }
         boolean failed = false;
         try {
             host.update(slots.mailbox());
