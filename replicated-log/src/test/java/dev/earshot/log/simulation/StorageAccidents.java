@@ -119,7 +119,7 @@ final class StorageAccidents {
         }
     }
 
-    /** Nothing in an image shows its age, so the members that know stay up, or restart at once. Its member may begin
+    /** Nothing in an image shows its age, so the members that know stay up, or restart first. Its member may begin
      * a slot again before it is refused, which no replay of observed slots allows. */
     private void rollBack(boolean isImage) {
         if (world.oneIn(2)) {
@@ -136,6 +136,8 @@ final class StorageAccidents {
             } else if (world.oneIn(2)) {
                 witness.crash();
                 witness.start();
+                // it is not up, and sends no heartbeat, before it has opened its logs
+                world.runUntil(() -> witness.member() != null, 2 * TIMEOUT);
             }
         }
         target.start();
