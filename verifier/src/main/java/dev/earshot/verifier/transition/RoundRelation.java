@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -94,7 +95,12 @@ public record RoundRelation(
         return each.process().filter(var -> var == process).isEmpty();
     }
 
-    /** The operators on which {@code send} depends. They speak only of the state of the sender. */
+    /**
+     * The operators on which {@code send} depends. They speak only of the state of the sender.
+     *
+     * @hidden
+     */
+    @Internal
     public List<MailboxOperator> operatorsOfSend() {
         if (operators.stream().allMatch(it -> it.sender().sort() == Sort.PID)) {
             return List.of();
