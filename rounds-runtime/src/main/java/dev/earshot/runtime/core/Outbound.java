@@ -121,6 +121,11 @@ final class Outbound {
         return out.isSilent() || only >= 0 && receivers.contains(only);
     }
 
+    /** Whether the process has last sent in this round, and the same to all. */
+    boolean wasBroadcast(int last) {
+        return round == last && out.isBroadcast();
+    }
+
     /** Whether some process hears nothing of the current round. */
     boolean omitsSome() {
         for (int q = 0; !announces && !out.isBroadcast() && q < n; q++) {

@@ -2,6 +2,7 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.progress.PeerRounds;
+import dev.earshot.specs.PidSet;
 import java.util.Arrays;
 
 /** The known progress of the other processes. */
@@ -101,6 +102,21 @@ final class Peers implements PeerRounds {
     @Override
     public boolean isDone(int from) {
         return heard[from] < 0;
+    }
+
+    /** Whether some others have been heard of in the round, and one that is neither suspected nor done has not. */
+    boolean isPartlyIn(int round, int self, PidSet suspected) {
+        int arrived = countArrived(round);
+        for (int q = 0; q < n && arrived > 0; q++) {
+            if (q != self && reached(q) < round && !isDone(q) && !suspected.contains(q)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean isAnyHeard() {
+        return Arrays.stream(heard).anyMatch(it -> it != 0);
     }
 
     boolean areAllDone() {

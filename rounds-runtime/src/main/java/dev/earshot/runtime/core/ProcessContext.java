@@ -9,6 +9,7 @@ import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.progress.NetworkMemory;
 import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.progress.RuntimeRule;
@@ -76,6 +77,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Null unless instances fall back to timed rounds. */
     final TimedPhaseSchedule blocks;
 
+    /** Null unless instances share what their timed rounds learn. */
+    final NetworkMemory memory;
+
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
 
@@ -104,6 +108,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.isSwift = synchroniser == null && policy.catchUp().equals(CatchUp.swift());
         this.regime = script == null ? ProgressRules.of(protocol, n, policy) : ProgressRules.scripted(n);
         this.blocks = regime.timing() == ProgressRules.Timing.AS_FALLBACK ? TimedPhaseSchedule.of(protocol, n) : null;
+        this.memory = blocks != null && regime.has(RuntimeRule.MEMORY) ? new NetworkMemory() : null;
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
     }
@@ -253,6 +258,16 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     @Internal
     public RuleSet rules() {
         return regime.switches();
+    }
+
+    /**
+     * Whether the timeouts of its instances may be {@linkplain RoundMachine#holdTimeouts held}.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasWindow() {
+        return regime.hasWindow(policy);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -49,7 +50,9 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         SIGNAL,
         TIMED_OUT,
         SUSPECTED,
-        RECONNECTED
+        RECONNECTED,
+        RELEASED,
+        SPARED
     }
 
     private record Original(int round, Pid sender) {}
@@ -114,6 +117,8 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case TIMED_OUT -> expire(round);
                 case SUSPECTED -> settleAnew();
                 case RECONNECTED -> resetBackoff();
+                case RELEASED -> release((Long) content);
+                case SPARED -> lingerLonger();
             }
         } catch (Throwable thrown) {
             if (!failsProcess(thrown)) {
@@ -245,6 +250,100 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
             at(time);
             on(Trigger.RECONNECTED, context.self.index(), current, null, null);
         }
+    }
+
+    /**
+     * No round times out until {@link #releaseTimeouts} or a result. That only makes rounds longer, so it is safe unless the algorithm is synchronous.
+     *
+     * @hidden
+     */
+    @Internal
+    public void holdTimeouts(long time) {
+        at(time);
+        hold();
+    }
+
+    /**
+     * Rounds time out again, the current one after a whole timeout. They wait at least this long, if the policy backs
+     * off so far.
+     *
+     * @hidden
+     */
+    @Internal
+    public void releaseTimeouts(long leastTimeout, long time) {
+        at(time);
+        on(Trigger.RELEASED, context.self.index(), current, null, leastTimeout);
+    }
+
+    /**
+     * The process has its result while the member is overloaded. It waits much longer before it sends unasked.
+     *
+     * @hidden
+     */
+    @Internal
+    public void spareOthers(long time) {
+        at(time);
+        on(Trigger.SPARED, context.self.index(), current, null, null);
+    }
+
+    /**
+     * How many timeouts count towards the back-off.
+     *
+     * @hidden
+     */
+    @Internal
+    public int expiredTimeouts() {
+        return timing.expired();
+    }
+
+    /**
+     * Whether any other process has been heard of in the instance.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasHeardOthers() {
+        return others.isAnyHeard();
+    }
+
+    /**
+     * For how long the instance has tried to decide. The caller must not change it.
+     *
+     * @hidden
+     */
+    @Internal
+    public AttemptClock attempt() {
+        return attempt;
+    }
+
+    /**
+     * Called before the start. The process begins with its timeouts held, and sends nothing until they are released or another process is heard of. To the others it is merely slow.
+     *
+     * @hidden
+     */
+    @Internal
+    public void startDormant() {
+        isDormant = true;
+    }
+
+    /**
+     * Whether the process has {@linkplain #startDormant sent nothing yet}.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isDormant() {
+        return isDormant;
+    }
+
+    /**
+     * Whether the process has its result, and another one is known to be still on its way there.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isAheadOfOthers() {
+        return isRunning() && missesLaggards();
     }
 
     /** Another process has put out its result. */

@@ -3,6 +3,8 @@ package dev.earshot.runtime.core;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.RuntimeRule;
@@ -32,6 +34,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The methods of the author, by the numbers below. */
     private static final List<String> METHODS = List.of("init", "send", "enough", "update", "output");
+
+    /** The timer of a round whose timeout is held. */
+    private static final long HELD = TimeoutPolicy.LONGEST.toNanos();
+
+    /** While instances wait for the window, a quiet process waits this many timeouts in place of one. */
+    private static final int LONGER = 32;
 
     private static final int NONE = -1;
     private static final int INIT = 0;
@@ -67,10 +75,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Null until a rule of progress may apply. */
     private ProgressState pace;
-    /** The timeout of the first round that had to wait; 0 until then. */
-    private long firstTimeout;
-    /** Whether another process has fallen back. */
+
+    final AttemptClock attempt = new AttemptClock();
+    /** Whether another process has fallen back, or earlier instances have had to. */
     private boolean isCalled;
+    /** How long earlier instances have had to wait in a round; usually 0. */
+    private long leastWait;
+    /** Set with the default {@link #pacing}. */
+    private SwiftPacer swift;
+    /** Whether the process has not sent its first messages, and waits for a place or for a word of another. */
+    boolean isDormant;
+
+    /** Whether its timeouts were held after it had begun. */
+    private boolean isInterrupted;
+
+    private boolean lingersLonger;
 
     long startedAt;
 
@@ -134,7 +153,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         coordinatesUntil = 0;
         pacing = null;
         pace = null;
-        firstTimeout = 0;
+        swift = null;
+        isDormant = false;
         isCalled = false;
         running = NONE;
         status = Status.NEW;
@@ -189,6 +209,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void run() {
         status = Status.RUNNING;
         startedAt = now;
+        attempt.start(now);
+        lingersLonger = false;
+        isInterrupted = false;
+        if (context.memory != null) {
+            leastWait = context.memory.leastWait();
+            isCalled = context.memory.isHurried() && !waits();
+        }
         noteSuspects();
         if (context.synchroniser != null) {
             pacing = new SynchroniserAdapter(this, context.synchroniser);
@@ -196,13 +223,24 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (context.regime.timing() == ProgressRules.Timing.ALWAYS) {
             pace();
         }
+        if (isDormant) {
+            hold();
+        }
     }
 
     /** Makes it if there is none yet. */
     ProgressState pace() {
         if (pace == null) {
             pace = new ProgressState(
-                    context.regime, context.blocks, order, context.policy, others, context.self.index(), waits(), now);
+                    context.regime,
+                    context.blocks,
+                    context.memory,
+                    order,
+                    context.policy,
+                    others,
+                    context.self.index(),
+                    waits(),
+                    now);
         }
         return pace;
     }
@@ -211,12 +249,25 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         return pace != null && pace.isSynchronous();
     }
 
+    /**
+     * A synchronous algorithm needs equal timeouts. An instance that was interrupted or has fallen back may have waited
+     * for an outage.
+     */
+    private boolean teachesPolicy() {
+        boolean isTaughtByMemory = context.memory != null && hasFallenBack();
+        return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !isTaughtByMemory;
+    }
+
+    private boolean hasFallenBack() {
+        return pace != null && pace.hasFallenBack();
+    }
+
     private boolean isTimed() {
         return pace != null && pace.isTimed();
     }
 
     private boolean hasTakenTooLong() {
-        return ProgressState.hasTakenTooLong(now - startedAt, firstTimeout);
+        return attempt.hasTakenTooLong(now);
     }
 
     void begin(Object input) {
@@ -266,6 +317,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (pace != null) {
             pace.heard(from, round, !again, now);
         }
+        if (context.memory != null) {
+            context.memory.heard(from);
+        }
         if (payload == NullMessage.SENT && !waits()) {
             isCalled = true;
         }
@@ -307,7 +361,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.duplicate++;
             return;
         }
-        if (!isSynchronous()) {
+        if (teachesPolicy()) {
             timing.heard(current, kind, from, now);
         }
         wake(progress, current);
@@ -316,7 +370,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void late(int from, int round, SenderStatus progress, boolean again) {
         context.counters.late++;
-        if (!isSynchronous()) {
+        if (teachesPolicy()) {
             timing.late(round, current, from, !again, now);
         }
         // whoever is stuck in an old round repeats what it sent, or is more than one round behind
@@ -358,16 +412,27 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void wake(SenderStatus progress, int round) {
+        endDormancy();
         if (afterwards.hear(progress, round)) {
-            armed &= !isTimed();
+            armed &= !isTimed() && !lingersLonger;
             if (!outbound.has(current)) {
                 send(true);
             }
         }
     }
 
+    private void endDormancy() {
+        if (isDormant) {
+            isDormant = false;
+            send(true);
+        }
+    }
+
     /** The timer set for the round ran out. */
     void expire(int round) {
+        if (attempt.isHeld()) {
+            return;
+        }
         if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
             now = Math.max(now, pacing.timer);
             pacing.wake();
@@ -494,7 +559,47 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
+    /** No timer runs from now on. The process still catches up when it is far behind. */
+    void hold() {
+        attempt.hold(now);
+        isInterrupted |= !isDormant;
+        leastWait = 0;
+        effects.helped(RuntimeRule.WINDOW);
+        effects.setTimer(current, HELD);
+    }
+
+    /** Whether the process is quiet after a round in which all send to all, and has not heard all of them yet. */
+    boolean missesLaggards() {
+        return afterwards.isQuiet()
+                && outbound.wasBroadcast(current - 1)
+                && others.isPartlyIn(current - 1, context.self.index(), effects.suspected());
+    }
+
+    /** The process has its result, and others probably have its messages in their queues. */
+    void lingerLonger() {
+        lingersLonger = true;
+        if (afterwards.isQuiet()) {
+            arm();
+        }
+    }
+
+    /** The current round gets a whole timeout from now on. What it has sent may be lost, and is sent again. */
+    void release(long leastTimeout) {
+        attempt.release(now);
+        timing.resumed(now);
+        timing.clear();
+        leastWait = Math.max(leastTimeout, context.memory == null ? 0 : context.memory.leastWait());
+        arm();
+        if (!isDormant && isInterrupted) {
+            context.counters.repeated++;
+            outbound.transmit(effects, afterwards.progress(current));
+        }
+        endDormancy();
+        settle();
+    }
+
     private void open() {
+        attempt.opened(now);
         armed = false;
         expired = false;
         timing.opened(current, now);
@@ -505,7 +610,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             later.open(current, inbox);
         }
         afterwards.open(current, others.target());
-        if (!afterwards.isQuiet()) {
+        if (!afterwards.isQuiet() && !isDormant) {
             send(current >= others.target() || sendsWhenBehind());
         }
         if (pacing != null) {
@@ -514,8 +619,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void openUnderPace() {
-        boolean hadFallenBack = pace().hasFallenBack();
-        if (pace.open(current, isCalled || hasTakenTooLong(), firstTimeout, now)) {
+        boolean hadFallenBack = hasFallenBack();
+        if (pace().open(current, isCalled || hasTakenTooLong(), attempt.firstTimeout(), effects.suspected(), now)) {
             // rounds that close too early never time out, so each block counts as a timeout
             timing.ranOut(kind);
         }
@@ -526,10 +631,18 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private boolean sendsWhenBehind() {
-        return context.isSwift && current + SwiftPacer.LAG >= others.target()
+        return context.isSwift && current + SwiftPacer.LAG >= goal()
                 || waits()
                 || isSynchronous()
                 || context.synchroniser != null;
+    }
+
+    /** The round up to which the process catches up at once. */
+    private int goal() {
+        if (isTimed()) {
+            return pace.goal();
+        }
+        return leastWait == 0 ? others.target() : swift == null ? 0 : swift.goal();
     }
 
     private void send(boolean toOthers) {
@@ -562,7 +675,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void settle() {
         int left = context.policy.leap();
         int quickLeft = context.quick;
-        while (status == Status.RUNNING) {
+        while (status == Status.RUNNING && !isDormant) {
             Cause cause = reasonToClose();
             boolean hasty = cause == null && suspects && waitsInVain();
             if (cause == null && !hasty) {
@@ -581,7 +694,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 open();
             }
         }
-        if (status == Status.RUNNING && !armed) {
+        if (status == Status.RUNNING && !armed && !isDormant) {
             arm();
         }
         if (pacing != null) {
@@ -596,7 +709,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
     private void setAlarm() {
-        if (pacing != null && status == Status.RUNNING && !isTimed()) {
+        if (pacing != null && status == Status.RUNNING && !isTimed() && !attempt.isHeld()) {
             long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : SynchroniserAdapter.NEVER;
             if (wanted != pacing.timer) {
                 pacing.timer = wanted;
@@ -635,14 +748,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private Cause reasonUnderPace(boolean lags) {
-        if (pace.isTimed() ? pace.isOvertaken() : lags && pace.isTimed(others.target())) {
+        if (pace.isTimed() ? pace.isOvertaken(now) : lags && pace.isTimed(others.target())) {
             return Cause.CATCH_UP;
-        } else if (pace.isComplete(inbox::has, now)) {
+        } else if (pace.isComplete(inbox::has, now) && (lags || !pace.isResting() || hasEnough())) {
             return Cause.ENOUGH;
         } else if (pace.isTimed()) {
             return expired ? Cause.TIMEOUT : null;
         }
         return reasonOfQuickRound(lags);
+    }
+
+    private boolean hasEnough() {
+        running = ENOUGH;
+        boolean enough = context.sufficiency.isEnough(host, inbox);
+        running = NONE;
+        return enough;
     }
 
     private Cause reasonOfQuickRound(boolean lags) {
@@ -651,10 +771,15 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private Cause reasonWithoutEnough(boolean lags) {
         if (lags && pacing == null && context.isSwift) {
-            pacing = new SynchroniserAdapter(this, SwiftPacer::new);
+            pacing = new SynchroniserAdapter(this, this::newSwiftPacer);
         }
         boolean closes = pacing == null ? lags || expired : pacing.closes(false);
         return !closes ? null : lags ? Cause.CATCH_UP : Cause.TIMEOUT;
+    }
+
+    private SwiftPacer newSwiftPacer(Synchroniser.Progress progress) {
+        swift = new SwiftPacer(progress, () -> leastWait);
+        return swift;
     }
 
     /** Whether the round may close since it waits only for suspected processes. */
@@ -692,8 +817,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
-        if (!announce && !isTimed() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
+        if (!announce && !isTimed() && teachesPolicy() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
             timing.observe(round, kind, now);
+        }
+        if (armed) {
+            noteWait(cause);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;
         context.closed[cause.ordinal()]++;
@@ -703,6 +831,18 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         inbox.clear();
         if (!afterwards.hasBegun()) {
             readOutput(round);
+        }
+    }
+
+    private void noteWait(Cause cause) {
+        long waited = attempt.closed(cause == Cause.ENOUGH, now);
+        if (leastWait == 0 || context.memory == null || isTimed()) {
+            return;
+        }
+        if (cause == Cause.ENOUGH) {
+            context.memory.sufficed(waited, now);
+        } else if (waited > 0) {
+            context.memory.waitedInVain(cause == Cause.CATCH_UP);
         }
     }
 
@@ -717,6 +857,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean present = output.isPresent();
         running = NONE;
         if (present) {
+            if (attempt.isHeld()) {
+                attempt.release(now);
+                timing.resumed(now);
+            }
+            if (context.memory != null && !hasFallenBack()) {
+                context.memory.decidedQuickly();
+            }
             afterwards.begin(round, context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
             effects.output(round, output.get());
             leaveIfUnneeded();
@@ -728,16 +875,25 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (pacing != null) {
             pacing.timer = SynchroniserAdapter.NEVER;
         }
-        timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
+        timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanosAtLeast(current, kind, leastWait);
         if (context.meter != null) {
             context.meter.armed(timeout);
         }
         deadline = now + timeout;
-        firstTimeout = firstTimeout == 0 ? timeout : firstTimeout;
+        attempt.armed(timeout);
         if (pace != null) {
             pace.arm(timeout, now);
         }
-        effects.setTimer(current, pace == null || afterwards.isQuiet() ? timeout : pace.interval(timeout, now));
+        effects.setTimer(current, timer());
+    }
+
+    private long timer() {
+        if (attempt.isHeld()) {
+            return HELD;
+        } else if (afterwards.isQuiet()) {
+            return lingersLonger ? Math.min(HELD, LONGER * timeout) : timeout;
+        }
+        return pace == null ? timeout : pace.interval(timeout, now);
     }
 
     void fail(Throwable cause) {

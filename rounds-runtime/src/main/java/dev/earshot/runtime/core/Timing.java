@@ -22,6 +22,8 @@ public final class Timing {
     /** The opening times of this many rounds are remembered, to tell how late a late message is; a power of two. */
     private static final int REMEMBERED = 4;
 
+    private static final int MOST_STEPS = 32;
+
     private static final long LONGEST = TimeoutPolicy.LONGEST.toNanos();
 
     private static final ClassValue<Boolean> LEARNS = new ClassValue<>() {
@@ -86,6 +88,24 @@ public final class Timing {
     /** How long the round is to stay open from now on. */
     long nanos(int round, int kind) {
         return asked(round, kind, expired);
+    }
+
+    /** The same, backed off further until it reaches the least time or stops growing. */
+    long nanosAtLeast(int round, int kind, long least) {
+        long nanos = nanos(round, kind);
+        for (int more = 1; nanos < least && more <= MOST_STEPS; more++) {
+            long next = asked(round, kind, expired + more);
+            if (next <= nanos) {
+                break;
+            }
+            nanos = Math.min(next, least);
+        }
+        return nanos;
+    }
+
+    /** How many timers have run out since {@link #clear}. */
+    int expired() {
+        return expired;
     }
 
     /** The timeout of the round without any back-off, which is the same at all processes unless it is random. */

@@ -31,6 +31,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final Map<Long, Object> retained;
 
     private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
+    private final RetryWindow<P> window;
+    private final boolean hasWindow;
     private UsedNumbers used = new UsedNumbers();
 
     LiveInstances(
@@ -51,6 +53,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.done = done;
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
+        this.window = new RetryWindow<>(turn, live::all, this::reclaimIfEnded);
+        this.hasWindow = context.hasWindow();
         this.archive = archive;
         this.stragglers = new Stragglers(context);
         this.retained = retains ? new HashMap<>() : null;
@@ -86,6 +90,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             return false;
         }
         live.add(it);
+        if (window.isFull()) {
+            it.machine.startDormant();
+        }
         turn.of(it).start(input, coins(number), turn.clock());
         reclaimIfEnded(it);
         return true;
@@ -135,6 +142,16 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     }
 
     void timedOut(LiveInstance<P> it) {
+        if (hasWindow && it.result == null) {
+            window.timerRanOut(it);
+            if (!it.machine.isRunning()) {
+                // it has lost and regained its place, and ended in that
+                return;
+            }
+        } else if (window.stopsWaiting(it)) {
+            reclaimIfEnded(it);
+            return;
+        }
         turn.of(it).timedOut(it.timerRound, turn.clock());
         reclaimIfEnded(it);
     }
@@ -153,7 +170,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         if (it != null) {
             done.told(it);
             turn.of(it).allDone();
+            window.remove(it);
             reclaim(it);
+            window.assignPlaces();
         } else {
             release(number);
         }
@@ -170,14 +189,18 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         reclaimIfEnded(it);
     }
 
-    /** Frees the instance if its machine has ended. Call this after each event. */
+    /** Frees the instance if its machine has ended, and its place in the window if it has a result. Call this after each event. */
     void reclaimIfEnded(LiveInstance<P> it) {
+        if (window.isBounded()) {
+            window.update(it);
+        }
         if (it.machine.hasEnded()) {
             if (retained != null && it.result != null) {
                 retained.put(it.number, it.result);
             }
             reclaim(it);
         }
+        window.assignPlaces();
     }
 
     private void reclaim(LiveInstance<P> it) {
@@ -205,6 +228,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             turn.of(it).stop(End.CRASHED);
             remove(it);
         }
+        window.clear();
         machines.clear();
         deadlines.clear();
         archive.clear();

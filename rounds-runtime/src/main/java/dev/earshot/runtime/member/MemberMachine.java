@@ -278,6 +278,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     public void receive(int from, Batch batch, long now) {
         turn.at(now);
         if (up) {
+            turn.heard(from);
             if (turn.suspected().contains(from)) {
                 suspect(turn.suspected().without(Pid.of(from)), now);
             }

@@ -11,6 +11,7 @@ import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 
 /** Carries out the effects of the instance whose machine is running. */
@@ -25,9 +26,13 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final Outcomes<P> outcomes;
     private final Journal<? super P> journal;
     private final LongUnaryOperator noticeDue;
+    private final long[] heardAt;
     private LiveInstance<P> current;
     private long now;
     private long clock;
+    private long lastResultAt = Long.MIN_VALUE;
+    private long lastQuickResultAt = Long.MIN_VALUE;
+    private long leastTimeout;
     private boolean unsynced;
     private PidSet suspected = PidSet.empty();
 
@@ -43,6 +48,9 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
             LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
+        this.heardAt = new long[n];
+        Arrays.fill(heardAt, Long.MIN_VALUE);
+        heardAt[self] = Long.MAX_VALUE;
         this.site = ModelContext.of(context.site());
         this.environment = environment;
         this.outbox = outbox;
@@ -67,6 +75,42 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     /** The time on the clock of the process, which may drift. */
     long clock() {
         return clock;
+    }
+
+    /** A batch has come. */
+    void heard(int from) {
+        if (from >= 0 && from < n && from != self) {
+            heardAt[from] = clock;
+        }
+    }
+
+    /** The latest time since which a majority has been heard from, on the clock of the process. */
+    long majorityHeardAt() {
+        return Arrays.stream(heardAt).sorted().toArray()[(n - 1) / 2];
+    }
+
+    /** When an instance last got its result, on the clock of the process. */
+    long lastResultAt() {
+        return lastResultAt;
+    }
+
+    /** The same for an instance that had not taken too long. */
+    long lastQuickResultAt() {
+        return lastQuickResultAt;
+    }
+
+    /** The least first timeout of the instances that have a result; 0 if none has had one. */
+    long leastTimeout() {
+        return leastTimeout;
+    }
+
+    private void noteResult() {
+        long first = current.machine.attempt().firstTimeout();
+        leastTimeout = first > 0 && (leastTimeout == 0 || first < leastTimeout) ? first : leastTimeout;
+        lastResultAt = clock;
+        if (!current.machine.attempt().hasTakenTooLong(clock)) {
+            lastQuickResultAt = clock;
+        }
     }
 
     /**
@@ -149,6 +193,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
 
     @Override
     public void output(int round, Object value) {
+        noteResult();
         current.reported = true;
         current.result = value;
         unsynced = true;
@@ -159,6 +204,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
 
     @Override
     public void learned(int from, Object value) {
+        noteResult();
         current.reported = true;
         current.result = value;
         unsynced = true;

@@ -89,6 +89,11 @@ public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSy
                 && (predicate.toleratesLoss() || predicate.form().dependsOn() == DependsOn.ALIVE);
     }
 
+    /** Whether a member may hold back the timeouts of an instance, whose rounds then follow those of the others. */
+    public boolean hasWindow(RoundPolicy policy) {
+        return has(RuntimeRule.WINDOW) && !isSynchronous && timing(policy, false) == Timing.AS_FALLBACK;
+    }
+
     /** So many processes include more honest ones than there are liars, if the honest ones are that many. */
     public int quorum() {
         return Math.min(2 * liars + 1, n - liars);

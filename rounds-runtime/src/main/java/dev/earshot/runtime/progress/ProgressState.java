@@ -3,6 +3,7 @@ package dev.earshot.runtime.progress;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundOrder;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class ProgressState {
     private final PeerRounds others;
     private final int self;
     private final int kept;
+    private final @Nullable NetworkMemory memory;
 
     private @Nullable TimedRounds timed;
     /** Equals {@link #timed} while the current round is timed, and is null otherwise. */
@@ -32,16 +34,19 @@ public final class ProgressState {
     private @Nullable MessageRetention retention;
     private @Nullable SentMessageArchive archive;
     private int current;
+    private boolean isInBlock;
 
     /**
      * For an instance that may need a rule from now on.
      *
      * @param blocks null unless instances fall back
+     * @param memory null unless instances share what they learn
      * @param waits whether the algorithm is a waiting one
      */
     public ProgressState(
             ProgressRules regime,
             @Nullable TimedPhaseSchedule blocks,
+            @Nullable NetworkMemory memory,
             RoundOrder order,
             RoundPolicy policy,
             PeerRounds others,
@@ -50,6 +55,7 @@ public final class ProgressState {
             long now) {
         this.regime = regime;
         this.blocks = blocks;
+        this.memory = memory;
         this.order = order;
         this.others = others;
         this.self = self;
@@ -114,11 +120,17 @@ public final class ProgressState {
      *
      * @param isSlow whether the instance has taken too long, here or at another process
      * @param firstTimeout as for {@link #hasTakenTooLong}
+     * @param suspected the processes that the member has long not heard from
      */
-    public boolean open(int round, boolean isSlow, long firstTimeout, long now) {
+    public boolean open(int round, boolean isSlow, long firstTimeout, PidSet suspected, long now) {
         current = round;
-        if (timed == null && blocks != null && isSlow && order.phase(round) >= FIRST_PHASE) {
-            timed = new TimedFallback(regime, blocks, others, self, kept, now);
+        if (timed == null && blocks != null && isSlow && isLateEnough(round)) {
+            PidSet silent = memory == null ? PidSet.empty() : memory.silent().or(suspected);
+            SilenceDetector silence = new SilenceDetector(regime.n(), firstTimeout, silent, now);
+            timed = new TimedFallback(regime, blocks, others, self, kept, silence, memory);
+            if (memory != null) {
+                memory.fellBack(order.phase(round));
+            }
         }
         if (retention == null
                 && kept >= MessageRetention.LEAST_ROUNDS
@@ -131,10 +143,18 @@ public final class ProgressState {
         if (timed == null) {
             return false;
         }
-        boolean wasTimed = isTimed();
+        boolean begins = isTimed()
+                ? !isInBlock && blocks != null && blocks.contains(round)
+                : hasFallenBack() && timed.isTimed(round);
+        isInBlock = blocks != null && blocks.contains(round);
         timing = timed.isTimed(round) ? timed : null;
         timed.opened(round, now);
-        return isTimed() && !wasTimed && hasFallenBack();
+        return begins;
+    }
+
+    /** A waiting algorithm can spend a whole outage in its first round, and sends to all in any case. */
+    private boolean isLateEnough(int round) {
+        return order.phase(round) >= FIRST_PHASE || (kept > 0 && regime.has(RuntimeRule.TIMED_AT_ONCE));
     }
 
     /** The timeout of the current round starts. */
@@ -177,8 +197,18 @@ public final class ProgressState {
     }
 
     /** Whether the others have left the current timed round behind. */
-    public boolean isOvertaken() {
-        return timing != null && timing.isOvertaken();
+    public boolean isOvertaken(long now) {
+        return timing != null && timing.isOvertaken(now);
+    }
+
+    /** The round up to which the process catches up. */
+    public int goal() {
+        return timing instanceof TimedFallback fallback ? fallback.goal() : others.target();
+    }
+
+    /** Whether the current round stays open even if it is complete, so that an instance that cannot be decided rests. */
+    public boolean isResting() {
+        return timing instanceof TimedFallback fallback && fallback.isResting();
     }
 
     /** Whether the current round ends because nobody is left to wait for, given who has been heard of in it. */

@@ -2,12 +2,18 @@ package dev.earshot.runtime.progress;
 
 import static dev.earshot.runtime.progress.RuntimeRule.EARLY_TELLING;
 import static dev.earshot.runtime.progress.RuntimeRule.FALLBACK;
+import static dev.earshot.runtime.progress.RuntimeRule.GRACE;
+import static dev.earshot.runtime.progress.RuntimeRule.LATE_REPEATS;
 import static dev.earshot.runtime.progress.RuntimeRule.LIAR_QUORUMS;
+import static dev.earshot.runtime.progress.RuntimeRule.MAJORITY_PACE;
+import static dev.earshot.runtime.progress.RuntimeRule.MEMORY;
 import static dev.earshot.runtime.progress.RuntimeRule.QUIET;
 import static dev.earshot.runtime.progress.RuntimeRule.RETENTION;
 import static dev.earshot.runtime.progress.RuntimeRule.SYNCHRONOUS_ROUNDS;
 import static dev.earshot.runtime.progress.RuntimeRule.TELLING;
+import static dev.earshot.runtime.progress.RuntimeRule.TIMED_AT_ONCE;
 import static dev.earshot.runtime.progress.RuntimeRule.UNLEARNED_WAITS;
+import static dev.earshot.runtime.progress.RuntimeRule.WINDOW;
 
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.SynchronisedTimeouts;
@@ -34,11 +40,15 @@ public record RuleSet(String row, int switches) {
             .named("0.6")
             .with(FALLBACK, EARLY_TELLING, SYNCHRONOUS_ROUNDS, LIAR_QUORUMS, RETENTION, UNLEARNED_WAITS);
 
+    /** The rules of release 0.7.0. */
+    public static final RuleSet RELEASE_0_7 =
+            RELEASE_0_6.named("0.7").with(TIMED_AT_ONCE, LATE_REPEATS, GRACE, MAJORITY_PACE, MEMORY, WINDOW);
+
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
     public static final RuleSet PLAIN = RELEASE_0_6.named("plain").without(FALLBACK, TELLING, EARLY_TELLING, QUIET);
 
     /** All rows. */
-    public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, PLAIN);
+    public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, PLAIN);
 
     /** The rules of a policy that names none. */
     public static final RuleSet DEFAULT = RELEASE_0_6;

@@ -19,7 +19,19 @@ public enum RuntimeRule {
     /** A waiting algorithm does not forget the rounds that another process still needs. */
     RETENTION,
     /** A timeout policy does not learn from the wait before catching up, which grows with the timeout. */
-    UNLEARNED_WAITS;
+    UNLEARNED_WAITS,
+    /** Every round of an instance that has fallen back is timed, and not only those in its blocks. */
+    TIMED_AT_ONCE,
+    /** A timed round repeats no message that may still be under way. */
+    LATE_REPEATS,
+    /** A timed round that has a majority gives each other process a short time, which grows if it was too short. */
+    GRACE,
+    /** In timed rounds, a process catches up with a majority, and only seldom with fewer. */
+    MAJORITY_PACE,
+    /** What the timed rounds of one instance learn of the network serves the next instances. */
+    MEMORY,
+    /** Once an instance has taken too long, only some of the undecided instances of a member run timeouts. */
+    WINDOW;
 
     /** What it is called in options and files, such as {@code early-telling}. */
     public String word() {

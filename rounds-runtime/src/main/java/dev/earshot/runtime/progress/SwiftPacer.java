@@ -1,6 +1,7 @@
 package dev.earshot.runtime.progress;
 
 import dev.earshot.runtime.policy.Synchroniser;
+import java.util.function.LongSupplier;
 
 /**
  * Closes quick rounds by default. A process that is far behind catches up at once. One that is a round or two behind
@@ -26,27 +27,33 @@ public final class SwiftPacer implements Synchroniser.Pacer {
     public static final int LAG = 2;
 
     private final Synchroniser.Progress progress;
+    private final LongSupplier leastWait;
     private long patience;
 
     /** The round of the others when this one began to wait in its current round; else 0. */
     private int awaited;
 
+    private boolean hasWaited;
+
     /** Messages of rounds before this one are not waited for. */
     private int overdue;
 
-    public SwiftPacer(Synchroniser.Progress progress) {
+    /** @param leastWait what earlier instances have needed, however far behind the process is; 0 if none has told */
+    public SwiftPacer(Synchroniser.Progress progress, LongSupplier leastWait) {
+        this.leastWait = leastWait;
         this.progress = progress;
     }
 
     @Override
     public void opened() {
         awaited = 0;
+        hasWaited = false;
     }
 
     @Override
     public boolean closes() {
         int lag = progress.highest() - progress.round();
-        if (lag > LAG) {
+        if (lag > LAG && (leastWait.getAsLong() == 0 || hasWaited || progress.hasTimedOut())) {
             overdue = progress.highest();
         }
         if (progress.hasEnough() || progress.hasTimedOut() || progress.round() < overdue) {
@@ -58,7 +65,7 @@ public final class SwiftPacer implements Synchroniser.Pacer {
                 long least = Math.max(LEAST_FROM_NANOS, Math.min(progress.timeout() / LEAST_PART, LEAST_TO_NANOS));
                 patience = Math.max(least, DELAYS * progress.elapsed());
             }
-            progress.wakeAfter(Math.min(patience, 1 + progress.timeout() / PART));
+            progress.wakeAfter(Math.max(leastWait.getAsLong(), Math.min(patience, 1 + progress.timeout() / PART)));
         }
         return false;
     }
@@ -66,5 +73,11 @@ public final class SwiftPacer implements Synchroniser.Pacer {
     @Override
     public void woken() {
         overdue = awaited;
+        hasWaited = true;
+    }
+
+    /** The round up to which the process catches up without a further wait. */
+    public int goal() {
+        return overdue;
     }
 }

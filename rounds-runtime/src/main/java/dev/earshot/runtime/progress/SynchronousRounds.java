@@ -41,7 +41,7 @@ final class SynchronousRounds implements TimedRounds {
 
     @Override
     public void opened(int number, long now) {
-        if (round >= 0 && isOvertaken()) {
+        if (round >= 0 && isOvertaken(now)) {
             deadline = now;
             unarmed = 0;
         }
@@ -83,7 +83,7 @@ final class SynchronousRounds implements TimedRounds {
     }
 
     @Override
-    public boolean isOvertaken() {
+    public boolean isOvertaken(long now) {
         int ahead = 0;
         for (int number : entered) {
             ahead += number > round ? 1 : 0;

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.progress;
 
-import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timed rounds of an instance that quick rounds have not finished.
@@ -18,47 +18,78 @@ final class TimedFallback implements TimedRounds {
     /** A timeout has this many timers, on some of which the messages of the round are sent again. */
     private static final int TICKS = 8;
 
-    /** A live process sends in each round, so two of its messages arrive less than this many timeouts apart. */
-    private static final int SILENCE = 2;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final ProgressRules regime;
     private final TimedPhaseSchedule blocks;
     private final PeerRounds others;
     private final int self;
     private final int kept;
-    private final long[] heardAt;
+    private final SilenceDetector silence;
+    private final @Nullable MajorityPace majority;
+    private final @Nullable NetworkMemory memory;
     private int round;
-    private long timeout = Long.MAX_VALUE;
+    private long timeout = NEVER;
     private int ticks;
     /** The timers that have run out since the timeout was set, also those that do not count towards it. */
     private int timers;
     /** A period after it fell back, or after a silent process was heard again. */
     private long hopefulUntil = -1;
 
+    private long openedAt;
+    /** When a majority had arrived in the current round, and the least time that this has taken in any round. */
+    private long majorityAt = NEVER;
+
+    private long quickestMajority = NEVER;
+    /** The last round that was complete, and how long it took if that measures the network. */
+    private int completed = -1;
+
+    private long lastWait;
+    /** Whether a message has been overtaken. Waits may then be those for a repeat, and measure nothing. */
+    private boolean hasSeenLoss;
+
     /**
      * For a process that falls back now.
      *
      * @param kept how many rounds a waiting algorithm can repeat, whose processes catch up round by round; else 0
+     * @param memory null unless instances share what they learn
      */
-    TimedFallback(ProgressRules regime, TimedPhaseSchedule blocks, PeerRounds others, int self, int kept, long now) {
+    TimedFallback(
+            ProgressRules regime,
+            TimedPhaseSchedule blocks,
+            PeerRounds others,
+            int self,
+            int kept,
+            SilenceDetector silence,
+            @Nullable NetworkMemory memory) {
         this.regime = regime;
         this.blocks = blocks;
         this.others = others;
         this.self = self;
         this.kept = kept;
-        this.heardAt = new long[regime.n()];
-        Arrays.fill(heardAt, now);
+        this.silence = silence;
+        this.memory = memory;
+        // an enforced condition, or the quorum among liars, already keeps a minority from running ahead
+        boolean canRunAhead = kept == 0 && regime.liars() == 0;
+        this.majority = canRunAhead && regime.has(RuntimeRule.MAJORITY_PACE)
+                ? new MajorityPace(regime.n(), self, others, blocks.blockRounds())
+                : null;
     }
 
     @Override
     public boolean isTimed(int number) {
-        return blocks.contains(number);
+        return regime.has(RuntimeRule.TIMED_AT_ONCE) || blocks.contains(number);
     }
 
     @Override
     public void opened(int number, long now) {
+        if (hopefulUntil < 0) {
+            hopefulUntil = number + blocks.period();
+            completed = number - 1;
+        }
         round = number;
-        hopefulUntil = hopefulUntil < 0 ? number + blocks.period() : hopefulUntil;
+        openedAt = now;
+        majorityAt = NEVER;
     }
 
     @Override
@@ -66,8 +97,9 @@ final class TimedFallback implements TimedRounds {
         return round < hopefulUntil;
     }
 
-    private boolean isSilent(int process, long now) {
-        return (now - heardAt[process]) / SILENCE >= timeout;
+    /** Whether the current round is timed and lies between two blocks, and nothing has changed for a period. */
+    boolean isResting() {
+        return regime.has(RuntimeRule.TIMED_AT_ONCE) && !isHopeful() && !blocks.contains(round);
     }
 
     @Override
@@ -76,10 +108,10 @@ final class TimedFallback implements TimedRounds {
             // it is far behind, and does not hold up this one
             return;
         }
-        if (isSilent(from, now)) {
+        if (silence.isSilent(from, now)) {
             hopefulUntil = Math.max(round, number) + blocks.period();
         }
-        heardAt[from] = now;
+        silence.heard(from, number, now);
         if (kept > 0 && isNews && number < round) {
             // it is catching up, and cannot leap
             ticks = 0;
@@ -89,12 +121,17 @@ final class TimedFallback implements TimedRounds {
     @Override
     public void arm(long length, long now) {
         timeout = length;
+        silence.setTimeout(length);
         timers = 0;
         ticks = 0;
     }
 
     @Override
     public long interval(long now) {
+        return tickNanos();
+    }
+
+    private long tickNanos() {
         return (timeout + TICKS - 1) / TICKS;
     }
 
@@ -112,7 +149,17 @@ final class TimedFallback implements TimedRounds {
      */
     boolean repeatsTo(int process) {
         return timers % TICKS == 0
-                || (timers < TICKS && Integer.bitCount(timers) == 1 && others.reached(process) >= round - 1);
+                || (timers < TICKS
+                        && Integer.bitCount(timers) == 1
+                        && others.reached(process) >= round - 1
+                        && !mayBeUnderWay());
+    }
+
+    /** A message may take half of the timeout, unless an earlier round has shown that the network is faster. */
+    private boolean mayBeUnderWay() {
+        return regime.has(RuntimeRule.LATE_REPEATS)
+                && timers < TICKS / 2
+                && timers * tickNanos() / 2 < quickestMajority;
     }
 
     /** Among liars, too few processes cannot call the others to their round, so they wait there. */
@@ -126,21 +173,88 @@ final class TimedFallback implements TimedRounds {
 
     @Override
     public boolean isComplete(IntPredicate heard, long now) {
-        int silent = 0;
-        for (int q = 0; q < heardAt.length; q++) {
-            if (q != self && !heard.test(q) && others.reached(q) <= round + 1) {
-                if (!isSilent(q, now)) {
-                    return false;
-                }
-                silent++;
-            }
+        if (majorityAt == NEVER && hasMajority(heard) && hasQuorum()) {
+            majorityAt = now;
+            quickestMajority = Math.min(quickestMajority, now - openedAt);
         }
         // a process that misses half of the group is probably cut off itself, and would rush those that hear it
-        return 2 * silent < heardAt.length && hasQuorum();
+        if (majorityAt == NEVER) {
+            return false;
+        }
+        boolean hasGrace = regime.has(RuntimeRule.GRACE);
+        boolean waits = false;
+        boolean gaveUp = false;
+        int silent = 0;
+        for (int q = 0; q < regime.n(); q++) {
+            if (!isMissing(q, heard)) {
+                continue;
+            }
+            hasSeenLoss |= others.reached(q) > round;
+            if (silence.isSilent(q, now)) {
+                silent++;
+            } else if (hasGrace && silence.missesGrace(q, round, majorityAt, now)) {
+                gaveUp = true;
+            } else {
+                waits = true;
+            }
+        }
+        if (waits || (!hasGrace && 2 * silent >= regime.n())) {
+            return false;
+        }
+        remember(heard, gaveUp, now);
+        return true;
+    }
+
+    private boolean hasMajority(IntPredicate heard) {
+        int arrived = 0;
+        for (int q = 0; q < regime.n(); q++) {
+            arrived += q == self || heard.test(q) || others.reached(q) >= round ? 1 : 0;
+        }
+        return 2 * arrived > regime.n();
+    }
+
+    /** Whether the message of the process for the current round has not come, and still may. */
+    private boolean isMissing(int process, IntPredicate heard) {
+        return process != self
+                && !heard.test(process)
+                && others.reached(process) <= round + 1
+                && (majority == null || !majority.isSkipped(process, round));
+    }
+
+    /** A round that follows a timeout, or has given a process up, has waited for an outage and not for a delay. */
+    private void remember(IntPredicate heard, boolean gaveUp, long now) {
+        if (memory == null || completed == round) {
+            return;
+        }
+        for (int q = 0; q < regime.n(); q++) {
+            if (isMissing(q, heard)) {
+                memory.missed(q);
+            }
+        }
+        boolean measures = completed == round - 1 && !gaveUp;
+        long wait = measures ? now - openedAt : 0;
+        if (hasSeenLoss) {
+            memory.roundTrip(0);
+        } else if (measures) {
+            memory.roundTrip(Math.min(timeout, lastWait + wait));
+        }
+        lastWait = wait;
+        completed = round;
     }
 
     @Override
-    public boolean isOvertaken() {
-        return others.target() > round + 1;
+    public boolean isOvertaken(long now) {
+        if (majority == null) {
+            return others.target() > round + 1;
+        }
+        if (round >= majority.goal() && majority.leaps(round, q -> silence.isSilent(q, now))) {
+            hopefulUntil = majority.goal() + blocks.period();
+        }
+        return round < majority.goal();
+    }
+
+    /** The round up to which the process catches up. */
+    int goal() {
+        return majority == null ? others.target() : majority.goal();
     }
 }

@@ -31,6 +31,11 @@ public record TimedPhaseSchedule(RoundOrder order, int quick, int timed) {
         return order.phase(round) % (quick + timed) >= quick;
     }
 
+    /** The number of rounds in a block. */
+    long blockRounds() {
+        return (long) timed * order.perPhase();
+    }
+
     /** The number of rounds from the start of one block to the start of the next. */
     public long period() {
         return (long) (quick + timed) * order.perPhase();

@@ -45,5 +45,5 @@ sealed interface TimedRounds permits TimedFallback, SynchronousRounds {
     }
 
     /** Whether the others have gone on, so that waiting is of no use. */
-    boolean isOvertaken();
+    boolean isOvertaken(long now);
 }

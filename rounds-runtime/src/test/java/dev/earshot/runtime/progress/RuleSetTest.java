@@ -27,6 +27,8 @@ class RuleSetTest {
         assertThat(words("0.6"))
                 .isEqualTo(
                         "telling quiet fallback early-telling synchronous-rounds liar-quorums retention unlearned-waits");
+        assertThat(words("0.7"))
+                .isEqualTo(words("0.6") + " timed-at-once late-repeats grace majority-pace memory window");
         assertThat(words("plain")).isEqualTo("synchronous-rounds liar-quorums retention unlearned-waits");
     }
 

@@ -1,0 +1,291 @@
+package dev.earshot.runtime.member;
+
+import dev.earshot.runtime.progress.ProgressState;
+import dev.earshot.runtime.progress.WindowSize;
+import dev.earshot.specs.RoundProcess;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Bounds how many undecided instances a member runs while it recovers. The others wait: they set no timer, and a new one
+ * sends nothing until another process is heard of in it. So a backlog costs nothing during an outage, loses no message,
+ * and is then decided at the usual cost.
+ *
+ * <p>The bound begins when an instance takes too long and none is decided in time. The instances with the lowest numbers
+ * then have the places, so members agree on them without a message. {@link WindowSize} says how many there are. The
+ * bound ends when no instance waits and none has taken too long.
+ *
+ * <p>An instance that cannot be decided must not keep its place from the others. So one that nobody answers ranks behind
+ * those that are answered, and one whose turn is over goes behind those that wait at that time.
+ */
+@NullMarked
+final class RetryWindow<P extends RoundProcess<?, ?>> {
+    /** The first turn lasts this many timeouts, and each further one twice as many. */
+    private static final long TURN = 32;
+
+    /** An undecided instance while there is a bound. Its rank changes only while it is in neither set. */
+    private static final class Contender<P extends RoundProcess<?, ?>> {
+        final LiveInstance<P> live;
+        /** Its number; after a turn, the highest one that was there. */
+        long position;
+
+        int turns;
+        boolean isAlone;
+        long decidedAt = Long.MAX_VALUE;
+
+        Contender(LiveInstance<P> live) {
+            this.live = live;
+            this.position = live.number;
+        }
+    }
+
+    private final Comparator<Contender<P>> order = Comparator.<Contender<P>, Boolean>comparing(it -> it.isAlone)
+            .thenComparingLong(it -> it.position)
+            .thenComparingInt(it -> it.turns)
+            .thenComparingLong(it -> it.live.number);
+    private final TreeSet<Contender<P>> placed = new TreeSet<>(order);
+    private final TreeSet<Contender<P>> waiting = new TreeSet<>(order);
+    private final Map<LiveInstance<P>, Contender<P>> contenders = new HashMap<>();
+    private final Turn<P> turn;
+    private final Supplier<List<LiveInstance<P>>> all;
+    private final Consumer<LiveInstance<P>> afterEvent;
+
+    private final WindowSize size = new WindowSize();
+    private boolean isBounded;
+    /** An instance that gets a place may be decided at once, and so free it again. */
+    private boolean isAssigning;
+    /** Whether running instances were made to wait, and none that came after them has had a place yet. */
+    private boolean hasInterrupted;
+    /** How long the last two instances with places have waited for messages. The window itself makes them queue. */
+    private long lastWait;
+
+    private long waitBefore;
+    /** The highest number of any contender. */
+    private long highest;
+    /** How many contenders have taken too long. */
+    private int slow;
+
+    /** @param afterEvent is called when the machine of an instance has been given an event */
+    RetryWindow(Turn<P> turn, Supplier<List<LiveInstance<P>>> all, Consumer<LiveInstance<P>> afterEvent) {
+        this.turn = turn;
+        this.all = all;
+        this.afterEvent = afterEvent;
+    }
+
+    boolean isBounded() {
+        return isBounded;
+    }
+
+    /** Whether a new instance has to wait. */
+    boolean isFull() {
+        return isBounded && placed.size() >= size.places();
+    }
+
+    /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
+    void timerRanOut(LiveInstance<P> it) {
+        if (!it.machine.attempt().hasTakenTooLong(turn.clock()) && !suggestsOutage(it)) {
+            return;
+        }
+        boolean isAlone = isAlone(it);
+        if (!it.isSlow) {
+            it.isSlow = true;
+            slow += contenders.containsKey(it) ? 1 : 0;
+            if (!isBounded && !isAlone && !isRecent(turn.lastQuickResultAt(), it)) {
+                beginBound(it);
+            }
+        }
+        if (isBounded && !isAlone && !isRecent(turn.lastResultAt(), it) && size.isOverdue(turn.clock())) {
+            size.reset();
+            interruptExcess();
+        }
+        Contender<P> contender = contenders.get(it);
+        if (contender != null && !waiting.isEmpty() && placed.remove(contender)) {
+            if (isAlone && !contender.isAlone) {
+                // it has cost the others nothing, so a stream of such instances must not keep the window small
+                size.decided(turn.clock());
+            }
+            contender.isAlone |= isAlone;
+            if (it.machine.expiredTimeouts() >= TURN << contender.turns) {
+                contender.turns++;
+                contender.position = highest;
+            }
+            placed.add(contender);
+        }
+        assignPlaces();
+    }
+
+    /** A load can stretch the timeouts, and an outage must not go unnoticed for ten of those. */
+    private boolean suggestsOutage(LiveInstance<P> it) {
+        return ProgressState.hasTakenTooLong(it.machine.attempt().elapsed(turn.clock()), turn.leastTimeout())
+                && !isRecent(turn.lastResultAt(), it);
+    }
+
+    /** Whether the instance has long been unanswered, although the member hears from a majority. */
+    private boolean isAlone(LiveInstance<P> it) {
+        return it.machine.attempt().hasTakenTooLong(turn.clock())
+                && !it.machine.hasHeardOthers()
+                && isRecent(turn.majorityHeardAt(), it);
+    }
+
+    /** Whether the time lies in the second half of the instance's attempt. */
+    private boolean isRecent(long time, LiveInstance<P> it) {
+        return time > turn.clock() - it.machine.attempt().elapsed(turn.clock()) / 2;
+    }
+
+    private void beginBound(LiveInstance<P> it) {
+        isBounded = true;
+        lastWait = 0;
+        all.get().stream().filter(other -> other.result == null).forEach(this::enter);
+        if (!isRecent(turn.lastResultAt(), it) && size.isOverdue(turn.clock())) {
+            size.reset();
+        }
+        interruptExcess();
+    }
+
+    private void interruptExcess() {
+        hasInterrupted |= size.places() == WindowSize.FEWEST && placed.size() > size.places();
+        while (placed.size() > size.places()) {
+            holdLast();
+        }
+    }
+
+    private void enter(LiveInstance<P> it) {
+        Contender<P> contender = new Contender<>(it);
+        highest = contenders.isEmpty() ? it.number : Math.max(highest, it.number);
+        contenders.put(it, contender);
+        (it.machine.attempt().isHeld() ? waiting : placed).add(contender);
+        slow += it.isSlow ? 1 : 0;
+    }
+
+    /**
+     * The timer of a decided instance has run out. Returns whether that only ends its wait for the laggards, so that it
+     * has nothing to handle.
+     */
+    boolean stopsWaiting(LiveInstance<P> it) {
+        if (!isBounded || !contenders.containsKey(it)) {
+            return false;
+        }
+        remove(it);
+        turn.of(it).spareOthers(turn.clock());
+        return true;
+    }
+
+    /** The machine of the instance has handled an event, while there is a bound. */
+    void update(LiveInstance<P> it) {
+        Contender<P> contender = contenders.get(it);
+        if (it.result != null || it.machine.hasEnded()) {
+            if (contender != null) {
+                contender.decidedAt = Math.min(contender.decidedAt, turn.clock());
+            }
+            // a quorum at full speed would bury the others, so a place is kept for them, for at most one timeout
+            if (contender != null
+                    && (waiting.isEmpty() || !it.machine.isAheadOfOthers() || !placed.contains(contender))) {
+                finish(it);
+            }
+        } else if (contender == null) {
+            enter(it);
+        } else if (contender.isAlone && it.machine.hasHeardOthers()) {
+            TreeSet<Contender<P>> its = placed.contains(contender) ? placed : waiting;
+            its.remove(contender);
+            contender.isAlone = false;
+            its.add(contender);
+        }
+    }
+
+    private void finish(LiveInstance<P> it) {
+        remove(it);
+        if (!waiting.isEmpty() && it.machine.isRunning()) {
+            turn.of(it).spareOthers(turn.clock());
+        }
+    }
+
+    /** The instance has its result, or has ended. */
+    void remove(LiveInstance<P> it) {
+        Contender<P> contender = isBounded() ? contenders.remove(it) : null;
+        if (contender == null) {
+            return;
+        }
+        slow -= it.isSlow ? 1 : 0;
+        boolean hadPlace = placed.remove(contender);
+        waiting.remove(contender);
+        if (it.result != null && hadPlace) {
+            waitBefore = lastWait;
+            lastWait = it.machine.attempt().messageNanos();
+            long forLaggards = turn.clock() - Math.min(turn.clock(), contender.decidedAt);
+            size.waited(lastWait + forLaggards, it.machine.attempt().firstTimeout());
+        }
+        if (waiting.isEmpty() || (size.places() == WindowSize.FEWEST && placed.size() > WindowSize.FEWEST)) {
+            size.interrupt();
+        } else if (it.result != null) {
+            size.decided(turn.clock());
+        }
+    }
+
+    /** Gives the places to the instances of the lowest ranks, and ends the bound if it is not needed. */
+    void assignPlaces() {
+        if (isBounded && !isAssigning) {
+            isAssigning = true;
+            assign();
+            isAssigning = false;
+        }
+    }
+
+    private void assign() {
+        while (!waiting.isEmpty()) {
+            if (placed.size() < size.places()) {
+                releaseFirst();
+            } else if (order.compare(waiting.first(), placed.last()) < 0) {
+                holdLast();
+            } else {
+                return;
+            }
+        }
+        if (slow == 0) {
+            clear();
+        }
+    }
+
+    private void holdLast() {
+        Contender<P> last = placed.last();
+        if (last.live.result != null) {
+            remove(last.live);
+            return;
+        }
+        placed.remove(last);
+        waiting.add(last);
+        turn.of(last.live).holdTimeouts(turn.clock());
+    }
+
+    private void releaseFirst() {
+        Contender<P> first = waiting.first();
+        waiting.remove(first);
+        if (!first.isAlone && isAlone(first.live)) {
+            first.isAlone = true;
+            waiting.add(first);
+            return;
+        }
+        if (hasInterrupted && first.live.machine.isDormant()) {
+            // those before it had lost messages, and needed timeouts
+            hasInterrupted = false;
+            size.reset();
+        }
+        placed.add(first);
+        turn.of(first.live).releaseTimeouts(2 * Math.min(lastWait, waitBefore), turn.clock());
+        afterEvent.accept(first.live);
+    }
+
+    /** Ends the bound. No instance may be waiting, unless all have ended. */
+    void clear() {
+        placed.clear();
+        waiting.clear();
+        contenders.clear();
+        isBounded = false;
+        slow = 0;
+    }
+}
