@@ -21,9 +21,12 @@ class WorstCommandTest {
     @TempDir
     Path folder;
 
+    private static Stream<String> words(String line) {
+        return WORD.matcher(line).results().map(it -> it.group(it.group(1) == null ? 2 : 1));
+    }
+
     private Ran simulate(String line) {
-        Stream<String> words = WORD.matcher(line).results().map(it -> it.group(it.group(1) == null ? 2 : 1));
-        return Ran.in(folder, Stream.concat(Stream.of("simulate"), words).toArray(String[]::new));
+        return Ran.in(folder, Stream.concat(Stream.of("simulate"), words(line)).toArray(String[]::new));
     }
 
     private static String afterItsHead(Ran search) {
@@ -38,6 +41,7 @@ class WorstCommandTest {
             value = {
                 "OneThirdRule --n 5 --catch-up first --limit 5s | 2 | worst=stalled",
                 "LastVoting --n 3 --runs 50 --seed -7 --timeout 90ms | 0 | worst=decided schedules=50 blocked=0",
+                "LastVoting --n 3 --runs 20 --vary clocks,timeouts,restarts --delay 400ms --rules 0.6 --limit 20s | 2 | worst=stalled",
                 "LeaderLease --n 3 --runs 30 | 0 | worst=decided",
                 "PbftView --n 4 --runs 20 --limit 2s --adversary liars(p0) | 2 | worst=blocked",
                 "FloodMin --n 3 -P f=1 --synchronous --delay 200ms --inputs 1,1,1 | 2 | worst=broke-assumption"
@@ -55,6 +59,32 @@ class WorstCommandTest {
         assertThat(search.out()).contains("RESULT " + result);
         assertThat(search.exit()).isEqualTo(exit);
         assertThat(again.out()).startsWith(afterItsHead(search));
+    }
+
+    @Tag("medium")
+    @Test
+    void under_load_the_printed_command_is_an_experiment() {
+        Ran search = simulate(
+                "LastVoting --n 3 --worst --vary load --runs 2 --limit 5s --partition none --pause none --journal none --crash none");
+        String printed = search.out()
+                .lines()
+                .filter(it -> it.startsWith("  worst: "))
+                .findFirst()
+                .orElseThrow();
+
+        Ran again = Ran.in(
+                folder,
+                words(printed.substring(printed.indexOf(" experiment ") + 1)).toArray(String[]::new));
+
+        assertThat(search.out()).endsWith("RESULT worst=decided schedules=2 blocked=0\n");
+        assertThat(printed).contains("compute=4ms", "load=rate(", "duration=5s");
+        assertThat(again.exit()).as(again.err()).isZero();
+    }
+
+    @Test
+    void only_the_search_varies_anything() {
+        assertThat(simulate("LastVoting --n 3 --vary load").err())
+                .isEqualTo("error: --vary widens the search of --worst; add --worst, or leave it out\n");
     }
 
     @Test

@@ -161,6 +161,10 @@ final class FaultNotation {
     /** Who crashes, when, and when it comes back. */
     static Plan crashes(String text, int n) {
         return plan(text, Plan::crashes, (what, from, until) -> {
+            NamedValues call = NamedValues.of(what);
+            if (call.is("restarts", 3)) {
+                return restarts(call, n, from == null ? 0 : from, until == null ? Long.MAX_VALUE : until);
+            }
             int process = process(what, n, "crash");
             List<Incident> incidents = new ArrayList<>();
             incidents.add(new Incident.Crash(from == null ? 0 : from, process));
@@ -169,6 +173,24 @@ final class FaultNotation {
             }
             return Plan.of(incidents);
         });
+    }
+
+    /** One process is up and down in turn. It crashes only between the two times. */
+    private static Plan restarts(NamedValues call, int n, long from, long until) {
+        int process = process(call.values().get(0), n, "process");
+        long up = call.span(1, "up").toNanos();
+        long down = call.span(2, "down").toNanos();
+        if (Math.min(up, down) < 1_000_000) {
+            throw new IllegalArgumentException("a process that restarts is up and down for at least 1ms each");
+        }
+        return (count, limit, random) -> {
+            List<Incident> incidents = new ArrayList<>();
+            for (long at = from + up; at <= Math.min(limit, until); at += down + up) {
+                incidents.add(new Incident.Crash(at, process));
+                incidents.add(new Incident.Restart(at + down, process));
+            }
+            return incidents;
+        };
     }
 
     /** Who handles nothing, from when to when. */
@@ -197,11 +219,15 @@ final class FaultNotation {
     static double incidentsPerSecond(String text) {
         double all = 0;
         for (String part : text.split("\\+", -1)) {
-            NamedValues call = NamedValues.of(part);
+            NamedValues call = NamedValues.of(part.split("@", 2)[0]);
             if (call.is("random", 2)) {
                 all += 2e9
                         / ((double) call.span(0, "every").toNanos()
                                 + call.span(1, "lasting").toNanos());
+            } else if (call.is("restarts", 3)) {
+                all += 2e9
+                        / ((double) call.span(1, "up").toNanos()
+                                + call.span(2, "down").toNanos());
             } else if (call.is("alternating", 2)) {
                 all += 2e9
                         / ((double) call.span(0, "before").toNanos()

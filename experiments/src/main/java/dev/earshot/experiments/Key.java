@@ -151,7 +151,7 @@ public enum Key {
             "rules",
             "The rules that the runtime follows",
             RuleSet.DEFAULT.row(),
-            "those of a release, 0.5 or 0.6, or plain for rounds without help; single rules are switched as in 0.6 - fallback or plain + telling"),
+            "those of a release, 0.5, 0.6 or 0.7, or plain for rounds without help; single rules are switched as in 0.6 - fallback or plain + telling"),
     /** For how long instances are proposed. */
     DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s");
 

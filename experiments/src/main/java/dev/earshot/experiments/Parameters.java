@@ -258,7 +258,7 @@ public record Parameters(
             Plan plan = plan(group, network);
             ClockModel speeds = speeds(group);
             String inputs = read(Key.INPUTS, text -> oneOf(text, "different", "equal", "random"));
-            TimeoutPolicy chosen = read(Key.TIMEOUT, models::timeout);
+            TimeoutPolicy chosen = read(Key.TIMEOUT, text -> ProcessTimeouts.parse(text, group, models::timeout));
             RuleSet rules = Objects.requireNonNullElse(read(Key.RULES, RuleSet::parse), RuleSet.DEFAULT);
             TimeoutPolicy timer = rules.over(chosen);
             TimeoutPolicy timeout = read(

@@ -87,6 +87,16 @@ public final class SimulateCommand extends Question implements Shardable {
                     + "), and print the worst as a command.")
     boolean worst;
 
+    @Option(
+            names = "--vary",
+            paramLabel = "WHAT",
+            split = ",",
+            converter = Variation.Converter.class,
+            description =
+                    "With --worst, also vary these: the clocks, the timeouts or the endless restarts of a minority,"
+                            + " or load for many instances with processing costs.")
+    List<Variation> varied = List.of();
+
     @Mixin
     WorkersOption workers;
 
@@ -113,6 +123,9 @@ public final class SimulateCommand extends Question implements Shardable {
             throw new InputException("--seed " + seed + " leaves no seeds for " + runs + " --runs: the last one is "
                     + Long.MAX_VALUE + "; begin with a smaller one");
         }
+        if (!worst && !varied.isEmpty()) {
+            throw new InputException("--vary widens the search of --worst; add --worst, or leave it out");
+        }
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
@@ -130,7 +143,10 @@ public final class SimulateCommand extends Question implements Shardable {
         List<Object> values = options.values(algorithm, group.n);
         Simulated<P> all = new Simulated<>(algorithm, values, seed);
         if (worst) {
-            WorstSchedule found = WorstSchedule.search(console, spec, setting, all, runs, this::isInterrupted);
+            WorstSchedule found = WorstSchedule.search(console, spec, setting, all, runs, varied, this::isInterrupted);
+            if (found.isLoaded()) {
+                return found.alone(protocol);
+            }
             Simulated<P> one = new Simulated<>(algorithm, found.found().worst().inputs(), seed);
             one.add(one.maker(found.setting()).run(0, () -> false));
             return found.around(answer(console, found.setting(), one), protocol);

@@ -14,7 +14,9 @@ import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.stall.FaultScheduleRunner;
 import dev.earshot.experiments.stall.FaultScheduleSpace;
+import dev.earshot.experiments.stall.LoadedScheduleRunner;
 import dev.earshot.experiments.stall.Outage;
+import dev.earshot.experiments.stall.Quirk;
 import dev.earshot.experiments.stall.ScheduleOutcome;
 import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.runtime.core.RefusedException;
@@ -60,7 +62,13 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
 
     /** Searches in the setting that the command's options describe. */
     static <P extends RoundProcess<?, ?>> WorstSchedule search(
-            Console console, CommandSpec command, Setting base, Simulated<P> of, int runs, BooleanSupplier stop) {
+            Console console,
+            CommandSpec command,
+            Setting base,
+            Simulated<P> of,
+            int runs,
+            List<Variation> varied,
+            BooleanSupplier stop) {
         for (String option : List.of("--change-at", "--start", "--workers", "--shard")) {
             if (isGiven(command, option)) {
                 throw new InputException(option + " cannot be used with --worst; leave it out");
@@ -78,6 +86,18 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
                     duration(bound),
                     outages(command, base),
                     base.parameters().network().adversary().lies().liars());
+            if (!varied.isEmpty()) {
+                Set<Quirk.Kind> quirks =
+                        varied.stream().flatMap(it -> it.quirk().stream()).collect(Collectors.toSet());
+                schedules = schedules.widened(quirks, varied.contains(Variation.LOAD));
+            }
+            if (varied.contains(Variation.LOAD)) {
+                LoadedScheduleRunner<P> loaded =
+                        new LoadedScheduleRunner<>(base, protocol, duration(bound), of.seed(), stop);
+                WorstScheduleSearch.Found found =
+                        ended(new WorstScheduleSearch(schedules, loaded, stop).run(of.seed(), count, progress::done));
+                return new WorstSchedule(found, loaded.setting(found.worst()), bound, of.seed(), PidSet.empty());
+            }
             WorstScheduleSearch.Found found =
                     new WorstScheduleSearch(schedules, trial, stop).run(of.seed(), count, progress::done);
             if (found.fate().kind() == ScheduleOutcome.Kind.BLOCKED
@@ -86,15 +106,19 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
                 found = new WorstScheduleSearch(schedules, trial::patiently, stop)
                         .run(of.seed(), count, progress::done);
             }
-            if (found.tried() == 0) {
-                throw new CancellationException("no run had come to its end");
-            }
             PidSet resultless = trial.resultlessInPerfectRounds(
-                    found.worst().inputs(), found.origins().toldTo());
+                    ended(found).worst().inputs(), found.origins().toldTo());
             return new WorstSchedule(found, trial.setting(found.worst()), bound, of.seed(), resultless);
         } catch (RefusedException | IllegalArgumentException e) {
             throw new InputException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static WorstScheduleSearch.Found ended(WorstScheduleSearch.Found found) {
+        if (found.tried() == 0) {
+            throw new CancellationException("no run had come to its end");
+        }
+        return found;
     }
 
     private static boolean isGiven(CommandSpec command, String option) {
@@ -123,15 +147,24 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
         return kinds;
     }
 
+    /** Whether the schedules were run under a load. */
+    boolean isLoaded() {
+        return setting.parameters().load().rate() > 0;
+    }
+
+    /** The answer of a search under load. Its worst run has too many instances to be shown. */
+    Answer alone(ProtocolOptions protocol) {
+        Exit exit = found.fate().kind() == ScheduleOutcome.Kind.FAILED ? Exit.REFUTED : Exit.HOLDS;
+        return around(new Answer(exit, "", Map.of(), Map.of()), protocol);
+    }
+
     /** The answer of the search, around that of the worst schedule's run. */
     Answer around(Answer run, ProtocolOptions protocol) {
         ScheduleOutcome.Kind kind = found.fate().kind();
-        String again = protocol.classPath.command(arguments(protocol));
+        String again = protocol.classPath.command(isLoaded() ? experiment(protocol) : arguments(protocol));
         String text = "SEARCHED " + Words.count(found.tried(), "schedule") + " with delays up to " + bound + ": "
                 + finding() + "\n"
-                + (found.skipped() == 0
-                        ? ""
-                        : "  skipped: " + found.skipped() + " more, with too many messages during their outages\n")
+                + (found.skipped() == 0 ? "" : "  skipped: " + found.skipped() + " more, " + whySkipped() + "\n")
                 + toldResults()
                 + "  worst:   " + again + "\n" + run.text();
         Map<String, Object> search = new LinkedHashMap<>();
@@ -154,6 +187,12 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
         data.put("search", search);
         boolean isHidden = kind != ScheduleOutcome.Kind.DECIDED && run.exit() == Exit.HOLDS;
         return new Answer(isHidden ? Exit.UNDECIDED : run.exit(), text, data, summary);
+    }
+
+    private String whySkipped() {
+        return isLoaded()
+                ? "whose lasting faults leave too little capacity"
+                : "with too many messages during their outages";
     }
 
     private String toldResults() {
@@ -199,6 +238,25 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
                 words.addAll(List.of("--" + key.word(), text));
             }
         });
+        return words;
+    }
+
+    private List<String> experiment(ProtocolOptions protocol) {
+        String parameters = setting.protocol().parameters().entrySet().stream()
+                .map(it -> it.getKey() + "=" + it.getValue())
+                .collect(Collectors.joining(", "));
+        List<String> lines = new ArrayList<>(List.of(
+                "experiment=worst",
+                "protocol=" + protocol.name() + (parameters.isEmpty() ? "" : "(" + parameters + ")"),
+                "seed=" + seed,
+                "repetitions=1"));
+        setting.texts().forEach((key, text) -> {
+            if (key != Key.PROTOCOL && !text.equals(key.byDefault())) {
+                lines.add(key.word() + "=" + text);
+            }
+        });
+        List<String> words = new ArrayList<>(List.of("experiment"));
+        lines.forEach(line -> words.addAll(List.of("--set", line)));
         return words;
     }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -69,11 +70,16 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     /** Runs it to its end or limit. */
     public Measurements run() {
+        return run(() -> false);
+    }
+
+    /** The same, unless it is to stop earlier; that is asked after each event. */
+    public Measurements run(BooleanSupplier stop) {
         simulation.at(0, this::proposeMore);
         if (parameters.load().rate() == 0) {
             parameters.load().steps().keySet().forEach(time -> simulation.at(time, this::proposeMore));
         }
-        while (!isOver() && simulation.advance(limit)) {
+        while (!isOver() && !stop.getAsBoolean() && simulation.advance(limit)) {
             for (int i = 0; closed() && parameters.load().rate() == 0 && proposeMore(); i++) {
                 if (i == MAX_AT_ONCE && parameters.design().duration() > 0) {
                     throw new RefusedException(

@@ -51,7 +51,7 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
 
     /** The setting of a schedule. */
     public Setting setting(FaultSchedule schedule) {
-        return base.with(schedule.texts(base.limit().toNanos()));
+        return base.with(schedule.texts(base, base.limit().toNanos()));
     }
 
     @Override
@@ -78,18 +78,20 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
         Parameters parameters = setting(schedule).parameters();
         Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
         Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs());
-        PidSet live = PidSet.all(schedule.n()).minus(schedule.crashed());
+        PidSet live = schedule.steady();
         long links = (long) schedule.n() * schedule.n();
         long stableAt = schedule.stableAt();
         long limit = parameters.limit().toNanos();
         long askAt = 0;
-        while (!episode.isOver() && episode.broken().isEmpty() && simulation.advance(limit)) {
+        // a process with a quirk may never get a result
+        BooleanSupplier isOver = () -> episode.isOver() || (!schedule.quirks().isEmpty() && hasResults(episode, live));
+        while (!isOver.getAsBoolean() && episode.broken().isEmpty() && simulation.advance(limit)) {
             long messages = simulation.messages();
             if (stop.getAsBoolean() || (simulation.now() < stableAt && messages > MOST_MESSAGES * links)) {
                 return ScheduleOutcome.of(Kind.SKIPPED);
             } else if (simulation.now() <= stableAt || askAt == 0) {
                 askAt = 2 * messages + FEW_MESSAGES * links;
-            } else if (endsIfBlocked && messages > askAt && !episode.isOver()) {
+            } else if (endsIfBlocked && messages > askAt && !isOver.getAsBoolean()) {
                 if (!perfect.wouldFinish(episode.record(), live)) {
                     break;
                 }
@@ -99,13 +101,17 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
         return fate(episode, live, stableAt).with(ResultOrigins.of(episode));
     }
 
+    private static boolean hasResults(Episode<?> episode, PidSet processes) {
+        return processes.stream().allMatch(p -> episode.result(p.index()).isPresent());
+    }
+
     private ScheduleOutcome fate(Episode<P> episode, PidSet live, long stableAt) {
         episode.finish();
         if (episode.brokenAssumption().isPresent()) {
             return ScheduleOutcome.of(Kind.BROKE_ASSUMPTION);
         } else if (episode.broken().isPresent() || episode.failure().isPresent()) {
             return ScheduleOutcome.of(Kind.FAILED);
-        } else if (live.stream().anyMatch(p -> episode.result(p.index()).isEmpty())) {
+        } else if (!hasResults(episode, live)) {
             return ScheduleOutcome.of(perfect.wouldFinish(episode.record(), live) ? Kind.STALLED : Kind.BLOCKED);
         }
         long last = live.stream()

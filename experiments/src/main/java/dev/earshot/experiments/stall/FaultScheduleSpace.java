@@ -17,6 +17,8 @@ import java.util.random.RandomGenerator;
  * Draws, varies and simplifies the fault schedules that a search may try. In each, a message and the two syncs that
  * come before the next one take at most the bound, and the algorithm tolerates the crashes.
  *
+ * <p>Processes with a quirk are a minority, and the algorithm would tolerate their crashes too.
+ *
  * <p>A synchronous algorithm needs a timely network from the start. It gets only crashes, and starts that are late by
  * no more than the bound.
  */
@@ -29,6 +31,15 @@ public final class FaultScheduleSpace {
 
     /** The longest outages, in milliseconds. The last outlasts the rounds that a waiting algorithm can repeat. */
     private static final long[] LENGTHS = {50, 300, 2_000, 10_000, 200_000};
+
+    /** The rates of clocks, in per cent. */
+    private static final List<Long> RATES = List.of(10L, 50L, 200L, 1_000L, 10_000L);
+
+    /** The lengths of timeouts, and of the times for which a restarting process is up and down, in steps. */
+    private static final List<Long> TIMEOUTS = List.of(4L, 10L, 40L, 2_000L);
+
+    private static final List<Long> UP = List.of(80L, 200L, 800L);
+    private static final List<Long> DOWN = List.of(20L, 200L, 1_000L);
 
     private static final int MOST_OUTAGES = 8;
     private static final long MILLISECOND = 1_000_000;
@@ -44,6 +55,8 @@ public final class FaultScheduleSpace {
     private final long step;
     private final long bound;
     private final int n;
+    private final List<Quirk.Kind> quirks;
+    private final boolean isLoaded;
 
     /**
      * The schedules of a group.
@@ -65,7 +78,7 @@ public final class FaultScheduleSpace {
         this.inputs = inputs;
         this.values = values;
         this.n = inputs.size();
-        this.step = bound.toNanos() / STEPS / 1_000 * 1_000;
+        this.step = leastDelay(bound);
         this.bound = bound.toNanos();
         if (n > MOST_PROCESSES) {
             throw new IllegalArgumentException("the search is for at most " + MOST_PROCESSES + " processes; lower --n");
@@ -78,11 +91,50 @@ public final class FaultScheduleSpace {
         this.hasJournals = kinds.contains(Kind.RESTART);
         this.perfect = new PerfectRoundsCheck<>(protocol, true);
         this.liars = liars;
+        this.quirks = List.of();
+        this.isLoaded = false;
+    }
+
+    private FaultScheduleSpace(FaultScheduleSpace like, List<Quirk.Kind> quirks, boolean isLoaded) {
+        this.protocol = like.protocol;
+        this.inputs = like.inputs;
+        // the instances of a load have the inputs of an experiment
+        this.values = isLoaded ? List.of() : like.values;
+        this.kinds = like.kinds;
+        this.hasJournals = like.hasJournals;
+        this.synchronous = like.synchronous;
+        this.perfect = like.perfect;
+        this.liars = like.liars;
+        this.step = like.step;
+        this.bound = like.bound;
+        this.n = like.n;
+        this.quirks = quirks;
+        this.isLoaded = isLoaded;
+    }
+
+    /**
+     * These schedules, and those with such quirks.
+     *
+     * @param isLoaded whether they are run under a load; the longest outages would then leave too large a backlog
+     * @throws IllegalArgumentException if the algorithm is synchronous
+     */
+    public FaultScheduleSpace widened(Set<Quirk.Kind> more, boolean isLoaded) {
+        if (synchronous) {
+            throw new IllegalArgumentException(protocol.name()
+                    + " is synchronous, so unequal clocks and timeouts, restarts and queues break its assumption; leave"
+                    + " --vary out");
+        }
+        return new FaultScheduleSpace(this, more.stream().sorted().toList(), isLoaded);
+    }
+
+    /** The delay of a link that is not slow, in nanoseconds. */
+    static long leastDelay(Duration bound) {
+        return bound.toNanos() / STEPS / 1_000 * 1_000;
     }
 
     /** A random schedule. Half of them have no outage. */
     FaultSchedule fresh(RandomGenerator random) {
-        FaultSchedule it = new FaultSchedule(step, Collections.nCopies(n * n, step), 0, List.of(), inputs);
+        FaultSchedule it = new FaultSchedule(step, Collections.nCopies(n * n, step), 0, List.of(), inputs, List.of());
         for (Pid from : PidSet.all(n)) {
             for (Pid to : PidSet.all(n)) {
                 it = it.withDelays(PidSet.of(from), PidSet.of(to), delay(it, random));
@@ -92,11 +144,14 @@ public final class FaultScheduleSpace {
         for (int left = random.nextBoolean() ? 0 : random.nextInt(4 * MOST_OUTAGES); left > 0; left--) {
             it = near(it, random);
         }
-        return it;
+        return quirks.isEmpty() ? it : withQuirk(it, random);
     }
 
     /** The schedule with one random change. */
     FaultSchedule near(FaultSchedule it, RandomGenerator random) {
+        if (!quirks.isEmpty() && random.nextInt(6) == 0) {
+            return withQuirk(it, random);
+        }
         return switch (random.nextInt(10)) {
             case 0, 1 -> it.withDelays(one(random), one(random), delay(it, random));
             case 2 -> it.withDelays(some(random), some(random), delay(it, random));
@@ -120,7 +175,7 @@ public final class FaultScheduleSpace {
         List<Long> delays = it.delays().stream()
                 .map(delay -> Math.min(delay, bound - 2 * sync))
                 .toList();
-        return new FaultSchedule(step, delays, sync, it.outages(), it.inputs());
+        return new FaultSchedule(step, delays, sync, it.outages(), it.inputs(), it.quirks());
     }
 
     private FaultSchedule withOtherInput(FaultSchedule it, int p, RandomGenerator random) {
@@ -134,10 +189,10 @@ public final class FaultScheduleSpace {
 
     private FaultSchedule withOutage(FaultSchedule it, RandomGenerator random) {
         Kind kind = among(kinds, random);
+        int lengths = isLoaded ? LENGTHS.length - 1 : LENGTHS.length;
         // outages that end together leave the group in the most varied states
         boolean joins = it.stableAt() > 0 && random.nextBoolean();
-        long until =
-                joins ? it.stableAt() : MILLISECOND * (1 + random.nextLong(LENGTHS[random.nextInt(LENGTHS.length)]));
+        long until = joins ? it.stableAt() : MILLISECOND * (1 + random.nextLong(LENGTHS[random.nextInt(lengths)]));
         long from = start(until, random);
         if (synchronous) {
             until = step * random.nextInt(1, STEPS + 1);
@@ -150,7 +205,27 @@ public final class FaultScheduleSpace {
         if (kind == Kind.CUT && random.nextBoolean()) {
             with = with.with(outage.between(outage.receivers(), outage.processes()));
         }
-        return kind != Kind.CRASH || perfect.tolerates(inputs, with.crashed().or(liars)) ? with : it;
+        return kind != Kind.CRASH || isTolerated(with) ? with : it;
+    }
+
+    private FaultSchedule withQuirk(FaultSchedule it, RandomGenerator random) {
+        Quirk.Kind kind = among(quirks, random);
+        Pid process = Pid.of(random.nextInt(n));
+        Quirk quirk = switch (kind) {
+            case CLOCK -> new Quirk(kind, process, among(RATES, random), 0);
+            case TIMEOUT -> new Quirk(kind, process, step * among(TIMEOUTS, random), 0);
+            case RESTARTS -> new Quirk(kind, process, span(UP, random), span(DOWN, random));
+        };
+        return isTolerated(it.with(quirk)) ? it.with(quirk) : it;
+    }
+
+    private long span(List<Long> steps, RandomGenerator random) {
+        return Math.max(MILLISECOND, step * among(steps, random));
+    }
+
+    private boolean isTolerated(FaultSchedule it) {
+        PidSet faulty = PidSet.all(n).minus(it.steady()).or(liars);
+        return (it.quirks().isEmpty() || 2 * faulty.size() < n) && perfect.tolerates(inputs, faulty);
     }
 
     /** Most instances are over within a few delays, so that is when most outages begin. */
@@ -181,9 +256,19 @@ public final class FaultScheduleSpace {
         List<FaultSchedule> all = new ArrayList<>();
         PidSet everybody = PidSet.all(n);
         it.outages().forEach(outage -> all.add(it.without(outage)));
+        it.quirky().forEach(p -> all.add(it.withoutQuirkOf(p)));
         all.add(it.withSync(0));
         all.add(it.withInputs(inputs));
         all.add(it.withDelays(everybody, everybody, step));
+        // a run under load costs as much as hundreds of others, so only the large steps are tried
+        if (!isLoaded) {
+            addSmallSteps(it, all);
+        }
+        return all.stream().filter(other -> !isSame(other, it)).distinct().toList();
+    }
+
+    private void addSmallSteps(FaultSchedule it, List<FaultSchedule> all) {
+        PidSet everybody = PidSet.all(n);
         for (Pid from : everybody) {
             all.add(it.withDelays(PidSet.of(from), everybody, step));
         }
@@ -203,11 +288,11 @@ public final class FaultScheduleSpace {
                         outage.between(outage.processes(), outage.receivers().without(p))));
             }
         }
-        return all.stream().filter(other -> !isSame(other, it)).distinct().toList();
     }
 
     private static boolean isSame(FaultSchedule one, FaultSchedule other) {
         return one.delays().equals(other.delays())
+                && one.quirks().equals(other.quirks())
                 && one.sync() == other.sync()
                 && one.inputs().equals(other.inputs())
                 && Set.copyOf(one.outages()).equals(Set.copyOf(other.outages()));

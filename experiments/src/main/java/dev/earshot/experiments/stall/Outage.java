@@ -38,6 +38,11 @@ public record Outage(Kind kind, PidSet processes, PidSet receivers, long from, l
         return !processes.isEmpty() && (kind != Kind.CUT || hasLinks) && (kind == Kind.CRASH || from < until);
     }
 
+    /** Whether it is a fault of this process, and not of links. */
+    boolean befalls(Pid process) {
+        return kind != Kind.CUT && processes.contains(process);
+    }
+
     /** A process has at most one fault besides cuts, so that the end of one cannot undo another. */
     boolean excludes(Outage other) {
         return kind != Kind.CUT && other.kind != Kind.CUT && processes.equals(other.processes);

@@ -7,7 +7,9 @@ import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.experiments.stall.FaultScheduleRunner;
 import dev.earshot.experiments.stall.FaultScheduleSpace;
+import dev.earshot.experiments.stall.LoadedScheduleRunner;
 import dev.earshot.experiments.stall.Outage;
+import dev.earshot.experiments.stall.Quirk;
 import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.lockstep.Protocol;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Runs and searches in settings that are written as the lines of an experiment, such as {@code delay: 5ms}. */
@@ -58,6 +61,23 @@ final class Schedules {
 
     static FaultScheduleRunner<?> trial(Setting setting) {
         return new FaultScheduleRunner<>(setting, setting.protocol(), 0, () -> false);
+    }
+
+    /** A search in which a minority has such quirks. */
+    static WorstScheduleSearch.Found searchWith(
+            Set<Quirk.Kind> quirks, Setting setting, int boundMillis, long seed, int count) {
+        return new WorstScheduleSearch(all(setting, boundMillis).widened(quirks, false), trial(setting), () -> false)
+                .run(seed, count, tried -> {});
+    }
+
+    /** A search under load, with delays up to 40 ms. */
+    static WorstScheduleSearch.Found searchLoaded(Setting setting, long seed, int count) {
+        return new WorstScheduleSearch(
+                        all(setting, 40).widened(Set.of(), true),
+                        new LoadedScheduleRunner<>(
+                                setting, setting.protocol(), Duration.ofMillis(40), seed, () -> false),
+                        () -> false)
+                .run(seed, count, tried -> {});
     }
 
     static WorstScheduleSearch.Found search(Setting setting, int boundMillis, long seed, int count) {

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.experiments.stall.FaultSchedule;
 import dev.earshot.experiments.stall.FaultScheduleSpace;
 import dev.earshot.experiments.stall.Outage;
+import dev.earshot.experiments.stall.Quirk;
 import dev.earshot.experiments.stall.ScheduleOutcome;
 import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.protocols.Catalog;
+import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.specs.Pid;
@@ -38,13 +41,13 @@ class WorstMembersTest {
         private PidSet waiting;
         private long origin;
 
-        Trial(Algorithm algorithm, TimeoutPolicy timeouts, FaultSchedule schedule) {
+        Trial(Algorithm algorithm, RuleSet rules, FaultSchedule schedule) {
             Scenario scenario = new Scenario(
                     algorithm,
                     schedule.n(),
                     1,
                     Integer.class,
-                    RoundPolicy.of(timeouts),
+                    RoundPolicy.of(rules.over(timeoutsOf(schedule))),
                     Scenario.AMPLE,
                     NodeSettings.INTAKE,
                     48 << 10,
@@ -58,7 +61,7 @@ class WorstMembersTest {
                     List.of());
             this.world = new World(new SeededRandom(0), dice -> scenario, new Coverage(), null);
             this.schedule = schedule;
-            this.waiting = PidSet.all(schedule.n()).minus(schedule.crashed());
+            this.waiting = schedule.steady();
         }
 
         ScheduleOutcome fate() {
@@ -70,6 +73,9 @@ class WorstMembersTest {
             origin = world.agenda.now();
             schedule.outages().forEach(it -> world.agenda.at(origin + it.from(), () -> begin(it)));
             world.hosts.forEach(host -> world.agenda.at(origin, () -> propose(host)));
+            schedule.quirks().stream()
+                    .filter(it -> it.kind() == Quirk.Kind.RESTARTS)
+                    .forEach(it -> restartAgainAndAgain(it, origin));
             long stableAt = origin + schedule.stableAt();
             while (!waiting.isEmpty()) {
                 if (!world.agenda.step(stableAt + 120 * SECOND)) {
@@ -98,6 +104,17 @@ class WorstMembersTest {
             }
         }
 
+        private void restartAgainAndAgain(Quirk quirk, long upSince) {
+            Host host = world.hosts.get(quirk.process().index());
+            long back = upSince + quirk.amount() + quirk.down();
+            world.agenda.at(upSince + quirk.amount(), host::kill);
+            world.agenda.at(back, () -> {
+                world.operator.start(host);
+                propose(host);
+                restartAgainAndAgain(quirk, back);
+            });
+        }
+
         private void propose(Host host) {
             Object input = schedule.inputs().get(host.index);
             world.safety.proposed(0, 1, input);
@@ -108,17 +125,68 @@ class WorstMembersTest {
         }
     }
 
-    private static WorstScheduleSearch.Found search(Algorithm algorithm, int n, TimeoutPolicy timeouts, int count) {
+    /** Hosts have exact clocks, so a process with another clock gets timeouts that are as much shorter or longer. */
+    private static TimeoutPolicy timeoutsOf(FaultSchedule schedule) {
+        return new TimeoutPolicy() {
+            @Override
+            public Timeouts forProcess(int n, int roundsPerPhase) {
+                return DEFAULT.forProcess(n, roundsPerPhase);
+            }
+
+            @Override
+            public Timeouts forProcess(Context process, int roundsPerPhase) {
+                return schedule.quirks().stream()
+                        .filter(it -> it.process().equals(process.process()))
+                        .map(WorstMembersTest::timeoutsOf)
+                        .findFirst()
+                        .orElse(DEFAULT)
+                        .forProcess(process, roundsPerPhase);
+            }
+        };
+    }
+
+    private static TimeoutPolicy timeoutsOf(Quirk quirk) {
+        return switch (quirk.kind()) {
+            case CLOCK ->
+                TimeoutPolicy.elastic(
+                        Duration.ofSeconds(10).dividedBy(quirk.amount()),
+                        2,
+                        Duration.ofSeconds(200).dividedBy(quirk.amount()));
+            case TIMEOUT -> TimeoutPolicy.fixed(Duration.ofNanos(quirk.amount()));
+            case RESTARTS -> DEFAULT;
+        };
+    }
+
+    private static WorstScheduleSearch.Found search(Algorithm algorithm, int n, RuleSet rules, int count) {
+        return search(algorithm, schedules(algorithm, n, 40), rules, count);
+    }
+
+    private static WorstScheduleSearch.Found searchWithQuirks(RuleSet rules, int count) {
+        FaultScheduleSpace schedules =
+                schedules(Algorithm.LAST_VOTING, 5, 400).widened(EnumSet.allOf(Quirk.Kind.class), false);
+        return search(Algorithm.LAST_VOTING, schedules, rules, count);
+    }
+
+    private static FaultScheduleSpace schedules(Algorithm algorithm, int n, int boundMillis) {
         Protocol<?> protocol = Catalog.find(algorithm.title).orElseThrow().load(n, Map.of());
         List<Object> inputs = protocol.someInputs(n);
-        FaultScheduleSpace schedules = new FaultScheduleSpace(
-                protocol, inputs, inputs, Duration.ofMillis(40), EnumSet.allOf(Outage.Kind.class), PidSet.empty());
-        return new WorstScheduleSearch(schedules, it -> new Trial(algorithm, timeouts, it).fate(), () -> false)
+        return new FaultScheduleSpace(
+                protocol,
+                inputs,
+                inputs,
+                Duration.ofMillis(boundMillis),
+                EnumSet.allOf(Outage.Kind.class),
+                PidSet.empty());
+    }
+
+    private static WorstScheduleSearch.Found search(
+            Algorithm algorithm, FaultScheduleSpace schedules, RuleSet rules, int count) {
+        return new WorstScheduleSearch(schedules, it -> new Trial(algorithm, rules, it).fate(), () -> false)
                 .run(Long.getLong("seeds.first", 0), count, tried -> {});
     }
 
     private static void check(Algorithm algorithm, int n, int count) {
-        WorstScheduleSearch.Found found = search(algorithm, n, DEFAULT, count);
+        WorstScheduleSearch.Found found = search(algorithm, n, RuleSet.DEFAULT, count);
 
         assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
@@ -139,8 +207,22 @@ class WorstMembersTest {
 
     @Tag("heavy")
     @Test
+    void a_minority_with_quirks_stalls_members_under_the_rules_of_0_6() {
+        assertThat(searchWithQuirks(RuleSet.RELEASE_0_6, 200).fate().kind()).isEqualTo(ScheduleOutcome.Kind.STALLED);
+    }
+
+    @Tag("heavy")
+    @Test
+    void but_not_under_those_of_0_7() {
+        WorstScheduleSearch.Found found = searchWithQuirks(RuleSet.RELEASE_0_7, 200);
+
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+    }
+
+    @Tag("heavy")
+    @Test
     void the_former_rules_stall_members_too() {
-        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, RuleSet.RELEASE_0_5.over(DEFAULT), 2_000)
+        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, RuleSet.RELEASE_0_5, 2_000)
                         .fate()
                         .kind())
                 .isEqualTo(ScheduleOutcome.Kind.STALLED);
