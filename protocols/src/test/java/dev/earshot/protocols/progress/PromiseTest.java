@@ -126,17 +126,19 @@ class PromiseTest {
                 .run(Long.getLong("seeds.first", 0), count, tried -> {});
     }
 
-    private static void check(int n, int boundMillis, int count, String timeout) {
-        WorstScheduleSearch.Found found = search(n, boundMillis, count, "timeout: " + timeout, "limit: 600s");
+    private static void check(int n, int boundMillis, int count, String timeout, String rules) {
+        WorstScheduleSearch.Found found =
+                search(n, boundMillis, count, "timeout: " + timeout, "rules: " + rules, "limit: 600s");
 
         assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
         assertThat(found.tried()).isEqualTo(count);
     }
 
     @Tag("medium")
-    @Test
-    void it_is_kept_with_delays_of_nearly_half_the_timeout() {
-        check(3, 960, 40, "2s");
+    @ParameterizedTest
+    @CsvSource({"0.6, 2s", "0.7, 'elastic(100ms, 2, 2s)'"})
+    void it_is_kept_with_delays_of_nearly_half_the_timeout(String rules, String timeout) {
+        check(3, 960, 40, timeout, rules);
     }
 
     @Tag("heavy")
@@ -154,7 +156,8 @@ class PromiseTest {
                 "4|960|chen(10, 1ms, 2s)"
             })
     void it_is_kept_with_each_policy_whose_cap_is_twice_the_delay(int n, int boundMillis, String timeout) {
-        check(n, boundMillis, 400, timeout);
+        check(n, boundMillis, 400, timeout, "0.6");
+        check(n, boundMillis, 200, timeout, "0.7");
     }
 
     @Tag("heavy")

@@ -1,0 +1,182 @@
+package dev.earshot.protocols.progress;
+
+import static dev.earshot.protocols.progress.Schedules.setting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.Setting;
+import dev.earshot.runtime.monitor.Conformance;
+import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.runtime.sim.Episode;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member runs few instances at once while it recovers, and leaves none waiting for ever. */
+@NullMarked
+class RetryWindowTest {
+    private static final long MILLISECOND = 1_000_000;
+    private static final long SECOND = 1_000 * MILLISECOND;
+
+    @Tag("medium")
+    @Test
+    void a_loaded_group_recovers_from_an_outage_and_without_the_window_it_does_not() {
+        assertThat(OutageRecovery.of("LastVoting", 5, 5, 0.6, "rules: 0.7")).matches(OutageRecovery::isInTime);
+        assertThat(OutageRecovery.of("LastVoting", 5, 5, 0.6, "rules: 0.7 - window")
+                        .taken())
+                .isInfinite();
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({
+        "LastVoting, 5, 0.6",
+        "LastVoting, 30, 0.6",
+        "LastVoting, 30, 0.9",
+        "LastVoting, 300, 0.6",
+        "LastVoting, 300, 0.9",
+        "OneThirdRule, 5, 0.6",
+        "OneThirdRule, 5, 0.9",
+        "Paxos, 5, 0.6"
+    })
+    void it_needs_at_most_three_times_what_its_spare_capacity_needs(String algorithm, int seconds, double share) {
+        for (int n : new int[] {3, 5, 9}) {
+            assertThat(OutageRecovery.of(algorithm, n, seconds, share, "rules: 0.7"))
+                    .as("n = %d", n)
+                    .matches(OutageRecovery::isInTime);
+        }
+    }
+
+    private static long messagesInTheSecondMinuteOfAnOutage(double rate) {
+        LoadedGroup<?> group = LoadedGroup.of(setting("LastVoting", 3, "partition: p0 | p1 | p2", "rules: 0.7"));
+        group.load(rate);
+        group.runUntil(60);
+        long before = group.messages();
+        group.runUntil(120);
+        return group.messages() - before;
+    }
+
+    @Test
+    void the_messages_during_an_outage_do_not_grow_with_the_backlog() {
+        assertThat(messagesInTheSecondMinuteOfAnOutage(20))
+                .isPositive()
+                .isLessThan(2 * messagesInTheSecondMinuteOfAnOutage(1));
+    }
+
+    @Tag("medium")
+    @Test
+    void an_instance_whose_turn_was_over_gets_another_although_new_ones_keep_coming() {
+        LoadedGroup<?> group =
+                LoadedGroup.of(setting("LastVoting", 3, "partition: p0 | p1 | p2@0s..100s", "rules: 0.7"));
+        group.load(1);
+        group.runUntil(100);
+
+        group.load(100);
+
+        assertThat(group.runUntil(() -> group.open() == 0, 130)).isTrue();
+    }
+
+    /** Each of these needs hundreds of instances under way, because of delays or of timeouts. */
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(strings = {"delay: uniform(200ms, 400ms)", "crash: p0 + p1", "loss: 0.2"})
+    void the_window_grows_to_what_the_load_needs(String condition) {
+        LoadedGroup<?> group =
+                LoadedGroup.of(setting("LastVoting", 5, condition, "partition: p0 p2 | p1 p3@0s..3s", "rules: 0.7"));
+
+        group.load(100);
+        group.runUntil(10);
+
+        assertThat(group.open()).isGreaterThan(400);
+        assertThat(group.runUntil(() -> group.open() < 400, 120)).isTrue();
+    }
+
+    private static SeparateMembers<?> three(SeparateMembers.Network network) {
+        return new SeparateMembers<>(
+                setting("LastVoting", 3).protocol(), Collections.nCopies(3, RuleSet.RELEASE_0_7), network);
+    }
+
+    private static boolean isDecided(SeparateMembers<?> group, long instance) {
+        return IntStream.range(0, 3).allMatch(p -> group.member(p).result(instance) != null);
+    }
+
+    @Tag("medium")
+    @Test
+    void proposals_that_nobody_joins_do_not_keep_the_places() {
+        SeparateMembers<?> group = three((from, to, now) -> now < 3 * SECOND ? -1 : MILLISECOND);
+        LongStream.rangeClosed(1, 150).forEach(instance -> group.start((int) (instance % 3), instance, 0));
+        group.runUntil(() -> false, 10 * SECOND);
+
+        IntStream.range(0, 3).forEach(p -> group.start(p, 1_000, p));
+
+        assertThat(group.runUntil(() -> isDecided(group, 1_000), 11 * SECOND)).isTrue();
+    }
+
+    @Tag("medium")
+    @Test
+    void nor_do_instances_that_too_few_have_joined() {
+        Protocol<?> protocol = setting("OneThirdRule", 3).protocol();
+        SeparateMembers<?> group = new SeparateMembers<>(
+                protocol, Collections.nCopies(3, RuleSet.RELEASE_0_7), (from, to, now) -> 5 * MILLISECOND);
+        for (int instance = 1; instance <= 6; instance++) {
+            group.start(instance % 3, instance, 0);
+            group.start((instance + 1) % 3, instance, 1);
+        }
+        group.runUntil(() -> false, 10 * SECOND);
+
+        IntStream.range(0, 3).forEach(p -> group.start(p, 1_000, p));
+
+        assertThat(group.runUntil(() -> isDecided(group, 1_000), 200 * SECOND)).isTrue();
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"LastVoting", "OneThirdRule", "UniformVoting"})
+    void instances_that_have_waited_replay_in_lock_step(String algorithm) {
+        Setting setting = setting(
+                algorithm,
+                4,
+                "delay: uniform(1ms, 9ms)",
+                "loss: 0.02",
+                "partition: p0 p1 | p2 p3@0s..3s",
+                "journal: 1ms",
+                "crash: p1@2s..4s",
+                "rules: 0.7");
+
+        replay(setting.protocol(), setting.parameters());
+    }
+
+    private static <P extends RoundProcess<?, ?>> void replay(Protocol<P> protocol, Parameters parameters) {
+        Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(1), new SplittableRandom(1));
+        List<Episode<P>> episodes = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            simulation.at(
+                    i * 100L * MILLISECOND,
+                    () -> episodes.add(
+                            Episode.start(simulation, protocol, episodes.size() + 1, protocol.someInputs(4))));
+        }
+        while (simulation.advance(60 * SECOND)) {
+            // until all are over
+        }
+
+        assertThat(episodes).allMatch(Episode::isOver).anyMatch(it -> it.help().contains(RuntimeRule.WINDOW));
+        for (Episode<P> episode : episodes) {
+            episode.finish();
+            assertThat(episode.broken()).isEmpty();
+            Conformance.check(protocol, episode.record(), "instance " + (episodes.indexOf(episode) + 1));
+        }
+    }
+}
