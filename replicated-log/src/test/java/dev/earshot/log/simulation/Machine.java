@@ -37,6 +37,9 @@ final class Machine {
     private final World world;
     private SimulatedVolume volume;
     private @Nullable Member member;
+    /** Whether one of its members has ever committed a slot. */
+    boolean hasCommitted;
+
     private long disk;
     private boolean failing;
     private boolean damaged;
@@ -110,7 +113,10 @@ final class Machine {
             }
             operator.seats().forEach(seat -> names.add(seat.name()));
         }
-        group = List.copyOf(names);
+        // members that have nothing and list only each other would found a second log
+        if (names.stream().anyMatch(each -> world.machine(each).hasCommitted)) {
+            group = List.copyOf(names);
+        }
     }
 
     LogStore openStore(Member by) {

@@ -393,6 +393,7 @@ final class Member implements HostPorts, SlotObserver {
     public void committed(String log, long slot, LogBatch value, boolean own) {
         world.count(own ? Event.SLOT_DECIDED : Event.SLOT_LEARNED);
         world.trace(name(), () -> log + (own ? " decides " : " learns ") + slot + ": " + PacketFormatter.of(value));
+        machine.hasCommitted = true;
         world.ledger(log).committed(this, slot, value);
         if (observer != null) {
             observer.committed(log, slot, value, own);
