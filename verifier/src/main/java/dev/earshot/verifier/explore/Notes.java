@@ -122,6 +122,11 @@ public final class Notes {
                     + " are reduced to their order, and there may be states that no run reaches; a copy of "
                     + tried(done) + " without gaps between ballots showed nothing else");
         }
+        if (done.search().samples()
+                && (done.plan().clocks() != null || done.plan().ballots() != null)) {
+            notes.add("only the order of " + (done.plan().clocks() != null ? "phases" : "ballots")
+                    + " was kept; an analysis of the code allows that, and a sample of the states confirmed it");
+        }
         if (done.plan().permutesNames()) {
             details.add(
                     "states that differ in the names of processes, also inside their fields, are explored as one; every situation met was run under all names");

@@ -42,7 +42,8 @@ class ClocksTest {
         assertThat(exploration.summary().notes())
                 .contains(
                         "phases are reduced to their order, also in [ts]; random runs of 14 phases"
-                                + " and a later copy of a sample of the states (each with a new local situation, and 1 in 64 of the others) showed no difference");
+                                + " and a later copy of a sample of the states (each with a new local situation, and 1 in 64 of the others) showed no difference",
+                        "only the order of phases was kept; an analysis of the code allows that, and a sample of the states confirmed it");
         Exploration thorough = Sketch.explored(lastVoting, ExplorationOptions.of(3));
         assertThat(thorough.summary().tally().states()).isEqualTo(12_024);
         assertThat(thorough.summary().notes())
