@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -215,9 +216,15 @@ public final class Search<P extends RoundProcess<?, ?>> {
         return Optional.empty();
     }
 
-    /** The work so far, in successors. */
+    /**
+     * The work so far, in successors. Threads repeat each other's updates. That must not cost a search its complete
+     * answer, so one that may cover all rounds counts only the updates of the busiest thread.
+     */
     long effort() {
-        return workers.stream().mapToLong(SearchContext::effort).sum();
+        LongSummaryStatistics updates =
+                workers.stream().mapToLong(SearchContext::effortOfUpdates).summaryStatistics();
+        return workers.stream().mapToLong(SearchContext::effort).sum()
+                + (plan.rounds().bound() < 0 ? updates.getMax() : updates.getSum());
     }
 
     private void requireStableClasses() {

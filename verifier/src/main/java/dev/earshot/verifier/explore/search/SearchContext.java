@@ -79,6 +79,7 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
     private long successors;
     private long stored;
     private volatile long effort;
+    private volatile long effortOfUpdates;
 
     /**
      * @param visited the states met
@@ -264,8 +265,9 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
 
     /** Counts what this thread remembers, for others to read. */
     void weigh() {
+        effort = successors + NEW_STATE * stored;
         // an update takes about as long as one successor for each value that its state holds
-        effort = successors + NEW_STATE * stored + plan.locals().meanValues() * step.executions();
+        effortOfUpdates = plan.locals().meanValues() * step.executions();
         bytes = step.bytes()
                 + expander.bytes()
                 + checks.bytes()
@@ -274,9 +276,14 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
                 + (symmetry == null ? 0 : symmetry.bytes());
     }
 
-    /** The successors that this thread had listed when it was weighed last, and its new states and updates at their price. */
+    /** The successors that this thread had listed when it was weighed last, and its new states at their price. */
     long effort() {
         return effort;
+    }
+
+    /** The updates that it had executed by then, at their price. */
+    long effortOfUpdates() {
+        return effortOfUpdates;
     }
 
     /** What this thread remembered when it was weighed last. */
