@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tables of docs/experiments.md say what is measured. A figure does not depend on what else is in the grid, so every CI run
+ * The tables of docs/studies.md say what is measured. A figure does not depend on what else is in the grid, so every CI run
  * measures a part of each table, and the heavy one all of them.
  */
 class FiguresTest {
