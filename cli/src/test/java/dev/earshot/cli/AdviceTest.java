@@ -193,7 +193,7 @@ class AdviceTest {
         for (String command : List.of("e.yaml", "tune e.yaml", "--set protocol=LastVoting,")) {
             Ran ran = ran(folder, "experiment " + command);
 
-            assertThat(ran.err()).contains(": protocol has an empty value; it is a name that earshot list prints");
+            assertThat(ran.err()).contains(": protocol has an empty value; expected a name that earshot list prints");
             assertThat(ran.exit()).isEqualTo(3);
         }
     }

@@ -165,8 +165,9 @@ class AkkaReplayTest {
         Ran ran = earshot("replay", "run.itf.json", "--on", "paper");
 
         assertThat(ran.both())
-                .isEqualTo("error: invalid value for option '--on': 'paper' is no place; it is lockstep or akka; see"
-                        + " earshot replay --help\n");
+                .isEqualTo(
+                        "error: invalid value for option '--on': 'paper' is not an engine; expected lockstep or akka; see"
+                                + " earshot replay --help\n");
         assertThat(ran.exit()).isEqualTo(3);
     }
 }

@@ -189,7 +189,7 @@ class BadInputTest {
                 "--n",
                 "0");
         refused(
-                "invalid value for option '--format': 'xml' is not a format; it is text or json; see earshot list"
+                "invalid value for option '--format': 'xml' is not a format; expected text or json; see earshot list"
                         + " --help",
                 "list",
                 "--format",

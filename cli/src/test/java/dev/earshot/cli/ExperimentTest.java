@@ -87,9 +87,8 @@ class ExperimentTest {
                         Ran ran = Ran.in(folder, "experiment", file.toString(), "--set", "seed=none");
                         assertThat(ran.exit()).isEqualTo(3);
                         assertThat(ran.err())
-                                .isEqualTo(
-                                        "error: --set: seed is 'none': it is no such number; it is a whole number of 64"
-                                                + " bits\n");
+                                .isEqualTo("error: --set: seed: 'none' is not understood; expected a whole number of 64"
+                                        + " bits\n");
                     });
         }
     }
@@ -284,7 +283,8 @@ class ExperimentTest {
         assertThat(ran.exit()).isEqualTo(3);
         assertThat(ran.err().lines())
                 .hasSize(2)
-                .anyMatch(line -> line.startsWith("error: --set: n is '0': "))
+                .anyMatch(
+                        line -> line.startsWith("error: --set: n: expected a whole number of at least 1, but got '0'"))
                 .anyMatch(line -> line.startsWith("error: --set: unknown key 'colour'; "));
         assertThat(Ran.in(folder, "experiment").err())
                 .isEqualTo(

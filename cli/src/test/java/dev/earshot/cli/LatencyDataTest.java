@@ -47,7 +47,7 @@ class LatencyDataTest {
 
         assertThat(ran.exit()).isEqualTo(3);
         assertThat(ran.err())
-                .isEqualTo("error: --delay: delay is 'measured(d.csv, ms)': d.csv: the comma in '12,5' can be part of a"
+                .isEqualTo("error: --delay: d.csv: the comma in '12,5' can be part of a"
                         + " number or separate two columns; add the option 'decimal comma' or 'separator comma'\n");
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.earshot.experiments.Key;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.GrowingLimit;
@@ -416,22 +415,8 @@ class RunCommandTest {
                 "--inputs",
                 "1,x,2");
         refused("--inputs 1: input \"1\" is not true or false, which p0 takes", "BenOr", "--n", "1", "--inputs", "1");
-        refused(
-                "--loss: loss is '1.5': 1.5 is not from 0 to 1; it is a probability from 0 to 1, bursts(0.1, length 5),"
-                        + " gilbert-elliott(to-bad 0.01, to-good 0.2, good 0, bad 0.8), or class: and the name"
-                        + " of a class that implements MessageLoss",
-                "LastVoting",
-                "--n",
-                "3",
-                "--loss",
-                "1.5");
-        refused(
-                "--crash: crash is 'p3': there is no p3 among p0 to p2; it is " + Key.CRASH.allowed(),
-                "LastVoting",
-                "--n",
-                "3",
-                "--crash",
-                "p3");
+        refused("--loss: a probability must be between 0 and 1, but is 1.5", "LastVoting", "--n", "3", "--loss", "1.5");
+        refused("--crash: p3 does not exist; the processes are p0 to p2", "LastVoting", "--n", "3", "--crash", "p3");
         refused(
                 "FloodMin is not for this group: it requires 0 <= f < n (n = 2, f = 2); choose another number of processes or"
                         + " other parameters",

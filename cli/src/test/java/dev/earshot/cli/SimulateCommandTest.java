@@ -199,9 +199,9 @@ class SimulateCommandTest {
         assertThat(ran.exit()).isEqualTo(3);
         assertThat(ran.err().lines().map(line -> line.replaceFirst(";.*", "")))
                 .containsExactly(
-                        "error: --loss: loss is '2': 2 is not from 0 to 1",
-                        "error: --order: order is 'lifo': there is no such value",
-                        "error: --pause: pause is 'p7@1ms..2ms': there is no p7 among p0 to p2");
+                        "error: --loss: a probability must be between 0 and 1, but is 2",
+                        "error: --order: 'lifo' is not understood",
+                        "error: --pause: p7 does not exist");
         assertThat(simulate("FloodMin", "--n", "3", "-P", "f=1").err()).contains("add --synchronous");
         assertThat(simulate("LastVoting", "--n", "3", "--inputs", "1,2").err()).contains("2 values for 3 processes");
     }

@@ -211,7 +211,7 @@ class VerifyTest {
                 "f=1");
         refused("FloodMin has no parameter T; it has f", "FloodMin", "-P", "T=1");
         refused(
-                "invalid value for option '--format': 'xml' is not a format; it is text, json, junit, sarif or html;"
+                "invalid value for option '--format': 'xml' is not a format; expected text, json, junit, sarif or html;"
                         + " see earshot verify --help",
                 "--all",
                 "--format",

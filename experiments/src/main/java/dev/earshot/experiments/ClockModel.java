@@ -2,6 +2,7 @@ package dev.earshot.experiments;
 
 import dev.earshot.runtime.faults.Clocks;
 import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -66,7 +67,7 @@ interface ClockModel {
                 Clocks.exact(n).withDrift(drift, () -> 0);
                 all = all.and((clocks, random) -> clocks.withDrift(drift, random));
             } else {
-                throw new IllegalArgumentException("'" + part.strip() + "' says of no clock how fast it is");
+                throw new UnknownFormException(part);
             }
         }
         return all;
@@ -81,6 +82,6 @@ interface ClockModel {
             Duration most = call.span(0, "most");
             return (clocks, random) -> clocks.withSkew(most, random);
         }
-        throw new IllegalArgumentException("there is no such value");
+        throw new UnknownFormException(text);
     }
 }

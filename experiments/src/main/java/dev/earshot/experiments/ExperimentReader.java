@@ -3,6 +3,7 @@ package dev.earshot.experiments;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.QuantityNormaliser;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -41,10 +42,7 @@ final class ExperimentReader {
             places.add(entry.where());
             entry.values().forEach(value -> places.add(value.where()));
             if (Key.of(entry.key()).isEmpty() && !OTHERS.contains(entry.key())) {
-                problem(
-                        entry.where(),
-                        "unknown key '" + entry.key() + "'" + Nearest.question(entry.key(), known()) + "; the keys are "
-                                + String.join(", ", OTHERS) + ", " + String.join(", ", Key.words()));
+                problem(entry.where(), unknownKey(entry.key()));
             } else if (entry.values().stream().anyMatch(value -> value.text().length() > MAX_VALUE_LENGTH)) {
                 problem(
                         entry.where(),
@@ -77,7 +75,7 @@ final class ExperimentReader {
         String question = single("question", "", text -> text, "a text");
         Integer repetitions =
                 single("repetitions", "20", text -> NamedValues.count(text, 1), "a whole number from 1 on");
-        Long seed = single("seed", "0", Long::valueOf, "a whole number of 64 bits");
+        Long seed = single("seed", "0", ExperimentReader::seed, "a whole number of 64 bits");
         Optional<StoppingRule> until = single(
                 "until",
                 "",
@@ -106,9 +104,17 @@ final class ExperimentReader {
         return origins;
     }
 
+    private static long seed(String text) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new UnknownFormException(text);
+        }
+    }
+
     private static boolean instanceRows(String text) {
         if (!List.of("runs", "instances").contains(text)) {
-            throw new IllegalArgumentException("there is no such value");
+            throw new UnknownFormException(text);
         }
         return text.equals("instances");
     }
@@ -129,12 +135,7 @@ final class ExperimentReader {
         try {
             return read.from(value.text());
         } catch (IllegalArgumentException e) {
-            problem(
-                    value.where(),
-                    key + " is '" + value.text() + "': "
-                            + (e instanceof NumberFormatException ? "it is no such number" : e.getMessage())
-                            + "; it is "
-                            + allowed);
+            problemWith(value.where(), key, UnknownFormException.explain(e, allowed));
             return null;
         }
     }
@@ -144,10 +145,10 @@ final class ExperimentReader {
         for (Key key : Key.values()) {
             SettingLine entry = entries.get(key.word());
             if (entry == null && key.byDefault().isEmpty()) {
-                problem("", key.word() + " is missing; it is " + key.allowed());
+                problem("", key.word() + " is missing; expected " + key.allowed());
             } else if (key.byDefault().isEmpty()
                     && entry.values().stream().anyMatch(value -> value.text().isEmpty())) {
-                problem(entry.where(), key.word() + " has an empty value; it is " + key.allowed());
+                problem(entry.where(), key.word() + " has an empty value; expected " + key.allowed());
             }
             List<String> texts = entry == null
                     ? List.of(key.byDefault())
@@ -176,7 +177,7 @@ final class ExperimentReader {
     private static Key varied(String text, Map<Key, List<String>> axes) {
         return Key.of(text)
                 .filter(key -> axes.get(key).size() > 1 || key == x(axes))
-                .orElseThrow(() -> new IllegalArgumentException("there is no such key"));
+                .orElseThrow(() -> new UnknownFormException(text));
     }
 
     private List<Setting> settings(Map<Key, List<String>> axes, int repetitions, boolean stopsEarly) {
@@ -203,8 +204,7 @@ final class ExperimentReader {
         for (Map<Key, String> texts : Experiment.grid(axes)) {
             Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
             Parameters parameters = reading.parameters();
-            reading.problems.forEach((key, message) ->
-                    problem(where(key, texts.get(key)), key.word() + " is '" + texts.get(key) + "': " + message));
+            reading.problems.forEach((key, message) -> problemWith(where(key, texts.get(key)), key.word(), message));
             if (problems.values().stream().mapToInt(Set::size).sum() > MAX_PROBLEMS) {
                 break;
             } else if (parameters != null) {
@@ -225,6 +225,11 @@ final class ExperimentReader {
                         .orElse(entry.where());
     }
 
+    /** An option that is named like its key does not need the key again. */
+    private void problemWith(String where, String key, String what) {
+        problem(where, where.equals("--" + key) ? what : key + ": " + what);
+    }
+
     private void problem(String where, String what) {
         problems.computeIfAbsent(where, key -> new LinkedHashSet<>()).add(where.isEmpty() ? what : where + ": " + what);
     }
@@ -235,6 +240,12 @@ final class ExperimentReader {
                 .sorted(Comparator.comparingInt(entry -> places.indexOf(entry.getKey())))
                 .flatMap(entry -> entry.getValue().stream())
                 .toList();
+    }
+
+    private static String unknownKey(String key) {
+        String question = Nearest.question(key, known());
+        return "unknown key '" + key + "'"
+                + (question.isEmpty() ? "; the keys are " + String.join(", ", known()) : question);
     }
 
     private static List<String> known() {

@@ -9,6 +9,7 @@ import dev.earshot.runtime.faults.Loss;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the text notation of faults. Every method throws {@link IllegalArgumentException} if the text has no such form
- * or a value makes no sense; the message says what is wrong, and the caller should append the valid forms.
+ * or a value makes no sense.
  */
 final class FaultNotation {
     private static final Pattern RATE = Pattern.compile("([0-9.]+)\\s*/\\s*s");
@@ -33,7 +34,7 @@ final class FaultNotation {
     static int process(String number, int n) {
         int process = Integer.parseInt(number);
         if (process >= n) {
-            throw new IllegalArgumentException("there is no p" + process + " among p0 to p" + (n - 1));
+            throw new IllegalArgumentException("p" + process + " does not exist; the processes are p0 to p" + (n - 1));
         }
         return process;
     }
@@ -41,7 +42,7 @@ final class FaultNotation {
     static double probability(String text) {
         double value = NamedValues.number(text);
         if (value < 0 || value > 1) {
-            throw new IllegalArgumentException(text + " is not from 0 to 1");
+            throw new IllegalArgumentException("a probability must be between 0 and 1, but is " + text);
         }
         return value;
     }
@@ -53,6 +54,8 @@ final class FaultNotation {
         } else if (call.is("gilbert-elliott", 4)) {
             return new Loss(
                     call.number(0, "to-bad"), call.number(1, "to-good"), call.number(2, "good"), call.number(3, "bad"));
+        } else if (Character.isLetter(text.isEmpty() ? ' ' : text.charAt(0))) {
+            throw new UnknownFormException(text);
         }
         return Loss.independent(probability(text));
     }
@@ -64,6 +67,8 @@ final class FaultNotation {
             return Capacity.UNLIMITED;
         } else if (call.is("link", 2)) {
             return Capacity.of(perSecond(call.values().get(0)), NamedValues.count(call.value(1, "queue"), 0));
+        } else if (!call.values().isEmpty()) {
+            throw new UnknownFormException(text);
         }
         return Capacity.of(perSecond(text), Integer.MAX_VALUE);
     }
@@ -74,7 +79,7 @@ final class FaultNotation {
         if (rate.matches() && NamedValues.number(rate.group(1)) > 0) {
             return NamedValues.number(rate.group(1));
         }
-        throw new IllegalArgumentException("'" + text + "' is no rate above 0, as in 100/s");
+        throw new IllegalArgumentException("expected a rate above 0, such as 100/s, but got '" + text + "'");
     }
 
     static Adversary adversary(String text, Protocol<?> protocol, int n) {
@@ -85,7 +90,7 @@ final class FaultNotation {
         } else if (call.name().equals("liars") && (values == 1 || values == 2)) {
             PidSet liars = PidSet.empty();
             for (String name : call.values().get(0).split("\\s+")) {
-                liars = name.equals("all") ? PidSet.all(n) : liars.with(Pid.of(process(name, n, "process")));
+                liars = name.equals("all") ? PidSet.all(n) : liars.with(Pid.of(processNamed(name, n)));
             }
             double probability = values == 1 ? 1 : probability(call.value(1, "probability"));
             // an algorithm that is missing has its own complaint
@@ -96,7 +101,7 @@ final class FaultNotation {
                     ? Adversary.cut(phases)
                     : new Adversary(call.span(0, "delay").toNanos(), phases);
         }
-        throw new IllegalArgumentException("there is no such form");
+        throw new UnknownFormException(text);
     }
 
     /** When the network changes, and to what. */
@@ -130,7 +135,7 @@ final class FaultNotation {
             }
             Matcher timed = TIMED.matcher(part.strip());
             if (!timed.matches()) {
-                throw new IllegalArgumentException("'" + part.strip() + "' has no such form");
+                throw new UnknownFormException(part);
             }
             Long from = timed.group(2) == null ? null : nanos(timed.group(2));
             Long until = timed.group(3) == null ? null : nanos(timed.group(3));
@@ -150,10 +155,11 @@ final class FaultNotation {
         return NamedValues.span(text).toNanos();
     }
 
-    static int process(String text, int n, String what) {
+    /** The process that a text such as {@code p2} names, in a group of n. */
+    static int processNamed(String text, int n) {
         Matcher process = PROCESS.matcher(text);
         if (!process.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no " + what);
+            throw new UnknownFormException(text);
         }
         return process(process.group(1), n);
     }
@@ -165,7 +171,7 @@ final class FaultNotation {
             if (call.is("restarts", 3)) {
                 return restarts(call, n, from == null ? 0 : from, until == null ? Long.MAX_VALUE : until);
             }
-            int process = process(what, n, "crash");
+            int process = processNamed(what, n);
             List<Incident> incidents = new ArrayList<>();
             incidents.add(new Incident.Crash(from == null ? 0 : from, process));
             if (until != null) {
@@ -177,11 +183,11 @@ final class FaultNotation {
 
     /** One process is up and down in turn. It crashes only between the two times. */
     private static Plan restarts(NamedValues call, int n, long from, long until) {
-        int process = process(call.values().get(0), n, "process");
+        int process = processNamed(call.values().get(0), n);
         long up = call.span(1, "up").toNanos();
         long down = call.span(2, "down").toNanos();
         if (Math.min(up, down) < 1_000_000) {
-            throw new IllegalArgumentException("a process that restarts is up and down for at least 1ms each");
+            throw new IllegalArgumentException("a process that restarts must be up and down for at least 1ms each");
         }
         return (count, limit, random) -> {
             List<Incident> incidents = new ArrayList<>();
@@ -196,9 +202,10 @@ final class FaultNotation {
     /** Who handles nothing, from when to when. */
     static Plan pauses(String text, int n) {
         return plan(text, Plan::pauses, (what, from, until) -> {
-            int process = process(what, n, "pause");
+            int process = processNamed(what, n);
             if (until == null) {
-                throw new IllegalArgumentException("'" + text + "' does not say how long p" + process + " pauses");
+                throw new IllegalArgumentException("'" + text + "' does not say how long p" + process
+                        + " pauses; expected a span such as p" + process + "@50ms..80ms");
             }
             return Plan.of(List.of(new Incident.Pause(from, process, until - from)));
         });
@@ -250,7 +257,7 @@ final class FaultNotation {
             for (String part : what.split("\\|", -1)) {
                 PidSet set = PidSet.empty();
                 for (String one : part.strip().split("\\s+")) {
-                    set = set.with(Pid.of(process(one, n, "process")));
+                    set = set.with(Pid.of(processNamed(one, n)));
                 }
                 parts.add(set);
             }

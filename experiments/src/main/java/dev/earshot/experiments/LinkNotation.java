@@ -43,7 +43,7 @@ final class LinkNotation {
     private static PidSet processes(String text, int n) {
         PidSet set = PidSet.empty();
         for (String name : text.strip().split("\\s+", -1)) {
-            set = name.equals("all") ? PidSet.all(n) : set.with(Pid.of(FaultNotation.process(name, n, "process")));
+            set = name.equals("all") ? PidSet.all(n) : set.with(Pid.of(FaultNotation.processNamed(name, n)));
         }
         return set;
     }

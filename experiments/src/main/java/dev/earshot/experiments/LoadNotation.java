@@ -2,6 +2,7 @@ package dev.earshot.experiments;
 
 import dev.earshot.experiments.Parameters.Load;
 import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -50,7 +51,8 @@ final class LoadNotation {
             return new Load(
                     Integer.MAX_VALUE, FaultNotation.perSecond(call.values().get(0)));
         }
-        throw new IllegalArgumentException(
-                text.contains("@") ? "the first load takes no time" : "there is no such load");
+        throw text.contains("@")
+                ? new IllegalArgumentException("the first load begins at once, so leave out its @ and time")
+                : new UnknownFormException(text);
     }
 }

@@ -94,7 +94,8 @@ public final class Models {
         } else if (LinkNotation.models(text).count() > 1
                 || List.of("lan", "regions", "matrix")
                         .contains(NamedValues.of(text).name())) {
-            throw new IllegalArgumentException("that is a network, and a sync takes a time");
+            throw new IllegalArgumentException(
+                    "'" + text + "' describes a network; expected the time of a sync, such as 2ms");
         }
         return Optional.of(links(text, n).between(0, 0));
     }

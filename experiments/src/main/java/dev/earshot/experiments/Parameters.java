@@ -20,6 +20,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
@@ -242,7 +243,7 @@ public record Parameters(
                 problems.put(key, e.getMessage());
                 return null;
             } catch (IllegalArgumentException e) {
-                problems.put(key, e.getMessage() + "; it is " + key.allowed());
+                problems.put(key, UnknownFormException.explain(e, key.allowed()));
                 return null;
             }
         }
@@ -399,7 +400,7 @@ public record Parameters(
                 if (!sameDelay || !sameLoss) {
                     problems.put(
                             Key.CHANGE_AT,
-                            "it says never, but what comes later is another network; it is " + Key.CHANGE_AT.allowed());
+                            "later-delay and later-loss need a time at which the network changes, such as 500ms");
                 }
                 return Plan.NOTHING;
             }
@@ -414,7 +415,7 @@ public record Parameters(
             if (List.of(words).contains(text)) {
                 return text;
             }
-            throw new IllegalArgumentException("there is no such value");
+            throw new UnknownFormException(text);
         }
 
         private static int instances(String text) {
@@ -431,7 +432,7 @@ public record Parameters(
             }
             Duration time = NamedValues.plain(text);
             if (time.isZero() || time.compareTo(Duration.ofDays(365)) > 0) {
-                throw new IllegalArgumentException("it must be above 0 and at most a year");
+                throw new IllegalArgumentException("expected a time above 0 and at most a year, but got " + text);
             }
             if (!texts.get(Key.INSTANCES).equals(Key.INSTANCES.byDefault())) {
                 throw new IllegalArgumentException("instances is given too, so leave one of them out");

@@ -29,7 +29,7 @@ record ProcessTimeouts(TimeoutPolicy usual, Map<Integer, TimeoutPolicy> own) imp
             if (!part.matches()) {
                 throw new IllegalArgumentException("'" + parts[i] + "' is not a process and its timeout");
             }
-            own.put(FaultNotation.process(part.group(1), n, "process"), policy.apply(part.group(2)));
+            own.put(FaultNotation.processNamed(part.group(1), n), policy.apply(part.group(2)));
         }
         TimeoutPolicy usual = policy.apply(parts[0]);
         return own.isEmpty() ? usual : new ProcessTimeouts(usual, Map.copyOf(own));

@@ -33,7 +33,7 @@ public final class Setting {
         Parameters.Reading reading = new Parameters.Reading(changed, (text, n) -> protocol(), models);
         Parameters read = reading.parameters();
         reading.problems.forEach((key, problem) -> {
-            throw new IllegalArgumentException(key.word() + " is '" + changed.get(key) + "': " + problem);
+            throw new IllegalArgumentException(key.word() + ": " + problem);
         });
         return new Setting(index, changed, read, models);
     }

@@ -5,6 +5,7 @@ import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
 import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,11 +23,11 @@ public record StoppingRule(LatencyStatistic statistic, double within) {
     static StoppingRule of(String text) {
         Matcher form = FORM.matcher(text.replace(',', '.'));
         if (!form.matches() || form.group(1).matches("p[0.]+")) {
-            throw new IllegalArgumentException("there is no such condition");
+            throw new UnknownFormException(text);
         }
         double within = NamedValues.number(form.group(2)) / 100;
         if (!(within > 0)) {
-            throw new IllegalArgumentException("nothing is ever known within 0%");
+            throw new IllegalArgumentException("the precision must be above 0%");
         }
         return new StoppingRule(LatencyStatistic.of(form.group(1)), within);
     }

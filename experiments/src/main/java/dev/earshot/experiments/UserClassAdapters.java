@@ -34,7 +34,7 @@ final class UserClassAdapters {
             nanos = own.nanos(random);
         } catch (Throwable thrown) {
             throw new RefusedException("the delay " + type + " " + UserClass.threw(thrown)
-                    + "; it is to give a number of nanoseconds for every message");
+                    + "; it must return a number of nanoseconds for every message");
         }
         if (nanos < 0) {
             throw new RefusedException("the delay " + type + " returned " + nanos

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.earshot.runtime.notation.Policies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,19 +66,19 @@ class ExperimentTest {
                         """));
 
         assertThat(String.join("\n", bad.problems()) + "\n").isEqualTo("""
-                        change-at is 'never': it says never, but what comes later is another network; it is never, a time after the start such as 500ms, uniform(0ms, 1s) if nobody knows when, or alternating(200ms, 300ms) for periods in turn
-                        x.yaml:2: protocol is 'ToyLastVotin': there is no such protocol; it is a name that earshot list prints, with parameters as in Ate(T=2, E=2), or a class
-                        x.yaml:3: n is 'none': 'none' is not a whole number from 1 on; it is a whole number from 1 on
-                        x.yaml:4: unknown key 'delays'; did you mean delay?; the keys are experiment, question, repetitions, seed, until, x, rows, protocol, n, inputs, delay, loss, duplication, order, bandwidth, adversary, partition, crash, pause, compute, clocks, start, change-at, later-delay, later-loss, timeout, close, catch-up, load, instances, limit, synchrony, engine, journal, suspect-after, warm-up, random-numbers, synchroniser, rules, duration
-                        x.yaml:5: loss is '1.5': 1.5 is not from 0 to 1; it is a probability from 0 to 1, bursts(0.1, length 5), gilbert-elliott(to-bad 0.01, to-good 0.2, good 0, bad 0.8), or class: and the name of a class that implements MessageLoss
-                        x.yaml:7: timeout is '5': '5' is not a time: a number and ns, us, ms, s or m, as in 20ms; it is %s, elastic(100ms, factor 2, cap 2s), random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy
-                        x.yaml:8: timeout is 'backoff(5ms)': there is no such form; it is %s, elastic(100ms, factor 2, cap 2s), random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy
-                        x.yaml:9: crash is 'p7': there is no p7 among p0 to p2; it is none, processes and times such as p0, p0@50ms, p0@50ms + p1@1s, with p0@50ms..200ms for one that comes back, with its state only if it has a journal, or random(every 1s, lasting 200ms)
-                        x.yaml:10: load is 'window(0)': '0' is not a whole number from 1 on; it is sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s
-                        x.yaml:11: repetitions is 'many': 'many' is not a whole number from 1 on; it is a whole number from 1 on
-                        x.yaml:12: until is 'soon': there is no such condition; it is mean or a quantile, and how exactly it is to be known, as in p50 within 5%
-                        x.yaml:14: engine is 'ns-3': there is no such value; it is simulated, akka or processes
-                        """.replace("%s", Policies.TIMEOUTS));
+                        change-at: later-delay and later-loss need a time at which the network changes, such as 500ms
+                        x.yaml:2: protocol: there is no such protocol
+                        x.yaml:3: n: expected a whole number of at least 1, but got 'none'
+                        x.yaml:4: unknown key 'delays'; did you mean delay?
+                        x.yaml:5: loss: a probability must be between 0 and 1, but is 1.5
+                        x.yaml:7: timeout: '5' needs a unit, such as 5ms
+                        x.yaml:8: timeout: 'backoff(5ms)' is not understood; expected backoff(5ms, factor 2, cap 1s) or backoff(5ms, factor 2, cap 1s, decay 0.5)
+                        x.yaml:9: crash: p7 does not exist; the processes are p0 to p2
+                        x.yaml:10: load: expected a whole number of at least 1, but got '0'
+                        x.yaml:11: repetitions: expected a whole number of at least 1, but got 'many'
+                        x.yaml:12: until: 'soon' is not understood; expected mean or a quantile, and how exactly it is to be known, as in p50 within 5%
+                        x.yaml:14: engine: 'ns-3' is not understood; expected simulated, akka or processes
+                        """);
     }
 
     @Test
@@ -101,19 +100,17 @@ class ExperimentTest {
 
         assertThat(bad.problems().stream().map(problem -> problem.replaceFirst(";.*", "")))
                 .containsExactly(
-                        "x.yaml:2: delay is 'measured(nowhere.csv, ms)': 'nowhere.csv' cannot be read as a text file",
-                        "x.yaml:3: loss is 'bursts(0.9, length 2)': bursts that lose 0.9 of all messages and are 2.0"
-                                + " messages long in the mean",
-                        "x.yaml:4: order is 'lifo': there is no such value",
-                        "x.yaml:5: bandwidth is 'link(0/s, queue 5)': '0/s' is no rate above 0, as in 100/s",
-                        "x.yaml:6: adversary is 'coordinator(kill)': 'kill' is not a time: a number and ns, us, ms, s"
-                                + " or m, as in 20ms",
-                        "x.yaml:7: partition is 'p0 | p9 @ 5ms': there is no p9 among p0 to p2",
-                        "x.yaml:8: crash is 'p0@50ms..20ms': 'p0@50ms..20ms' ends before it begins",
-                        "x.yaml:9: pause is 'p1@5ms': 'p1@5ms' does not say how long p1 pauses",
-                        "x.yaml:10: compute is 'p0': there is no such form",
-                        "x.yaml:11: clocks is 'drift(2)': clocks drift by 2.0",
-                        "x.yaml:12: start is 'apart': there is no such value");
+                        "x.yaml:2: delay: 'nowhere.csv' cannot be read as a text file",
+                        "x.yaml:3: loss: bursts of length 2.0 cannot lose 0.9 of all messages, since one arrives between two bursts",
+                        "x.yaml:4: order: 'lifo' is not understood",
+                        "x.yaml:5: bandwidth: expected a rate above 0, such as 100/s, but got '0/s'",
+                        "x.yaml:6: adversary: 'kill' is not a time",
+                        "x.yaml:7: partition: p9 does not exist",
+                        "x.yaml:8: crash: 'p0@50ms..20ms' ends before it begins",
+                        "x.yaml:9: pause: 'p1@5ms' does not say how long p1 pauses",
+                        "x.yaml:10: compute: 'p0' is not understood",
+                        "x.yaml:11: clocks: drift must be between 0 and 0.5, but is 2.0",
+                        "x.yaml:12: start: 'apart' is not understood");
     }
 
     @Test

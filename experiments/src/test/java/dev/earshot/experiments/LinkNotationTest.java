@@ -52,7 +52,7 @@ class LinkNotationTest {
     void what_names_no_link_is_refused() {
         assertThatThrownBy(() -> parameters("partition: p0 -> p1")).hasMessageContaining("write cut(p0 -> p1)");
         assertThatThrownBy(() -> parameters("partition: cut(p0 -> p0)")).hasMessageContaining("always hears itself");
-        assertThatThrownBy(() -> parameters("loss: p0 -> p3 0.1")).hasMessageContaining("there is no p3");
+        assertThatThrownBy(() -> parameters("loss: p0 -> p3 0.1")).hasMessageContaining("p3 does not exist");
         assertThatThrownBy(() -> parameters("loss: p0 -> p1")).hasMessageContaining("is not links and their loss");
         assertThatThrownBy(() -> parameters("loss: 0.1 + 0.2 + p0 -> p1 1")).hasMessageContaining("more than one loss");
     }

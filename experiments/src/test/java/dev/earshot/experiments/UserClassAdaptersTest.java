@@ -185,7 +185,7 @@ class UserClassAdaptersTest {
             delay: @Telling(0ms, -1)            :: ns; return 0 or more
             delay: @Telling(5ms, {1, 2})        :: --delay has several values
             delay: p0 -> p1 5ms                 :: the other links need a delay too
-            delay: correlated(5ms, 1ms, 2)      :: a correlation is from -1 to 1
+            delay: correlated(5ms, 1ms, 2)      :: correlation must be between -1 and 1
             loss: @Drifting                     :: does not implement dev.earshot.runtime.faults.MessageLoss
             loss: @Every(0)                     :: Every(0) threw ArithmeticException
             timeout: random(9ms, 5ms)           :: most = 5ms is below least = 9ms

@@ -298,7 +298,7 @@ public final class ExploreCommand implements Command {
                     return form;
                 }
             }
-            throw new TypeConversionException("'" + text + "' is not a format; it is text, json, junit or html");
+            throw new TypeConversionException("'" + text + "' is not a format; expected text, json, junit or html");
         }
     }
 }

@@ -201,7 +201,8 @@ public final class OptionValues {
                     return format;
                 }
             }
-            throw new TypeConversionException("'" + text + "' is not a format; it is text, json, junit, sarif or html");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a format; expected text, json, junit, sarif or html");
         }
     }
 
@@ -214,7 +215,7 @@ public final class OptionValues {
                     return format;
                 }
             }
-            throw new TypeConversionException("'" + text + "' is not a format; it is text or json");
+            throw new TypeConversionException("'" + text + "' is not a format; expected text or json");
         }
     }
 

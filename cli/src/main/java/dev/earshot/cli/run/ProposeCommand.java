@@ -154,7 +154,7 @@ public final class ProposeCommand extends Question {
         try {
             return NamedValues.span(limit);
         } catch (IllegalArgumentException e) {
-            throw new InputException("--limit is '" + limit + "': " + e.getMessage() + "; it is a time such as 30s", e);
+            throw new InputException("--limit: " + e.getMessage(), e);
         }
     }
 

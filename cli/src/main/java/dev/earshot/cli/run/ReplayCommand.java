@@ -156,7 +156,7 @@ public final class ReplayCommand extends Question {
                     return place;
                 }
             }
-            throw new TypeConversionException("'" + text + "' is no place; it is lockstep or akka");
+            throw new TypeConversionException("'" + text + "' is not an engine; expected lockstep or akka");
         }
     }
 }

@@ -387,7 +387,7 @@ class ExperimentRunnerTest {
                     .isInstanceOf(RefusedException.class)
                     .hasMessage(
                             "the delay class:" + Torn.class.getName() + " threw IllegalStateException: no delay today;"
-                                    + " it is to give a number of nanoseconds for every message");
+                                    + " it must return a number of nanoseconds for every message");
         }
     }
 

@@ -120,11 +120,10 @@ class RecoveryStudyTest {
                         BadExperimentException.class,
                         e -> assertThat(e.problems())
                                 .containsExactlyInAnyOrder(
-                                        "x.yaml:4: journal is '1ms': the engine akka has no journals; leave journal out, or"
+                                        "x.yaml:4: journal: the engine akka has no journals; leave journal out, or"
                                                 + " use the engine simulated",
-                                        "x.yaml:4: journal is '1ms': the engine processes always has journals, whose syncs take"
+                                        "x.yaml:4: journal: the engine processes always has journals, whose syncs take"
                                                 + " the time of its disk; leave journal out, or use the engine simulated",
-                                        "x.yaml:4: journal is 'lan': that is a network, and a sync takes a time; it is "
-                                                + Key.JOURNAL.allowed()));
+                                        "x.yaml:4: journal: 'lan' describes a network; expected the time of a sync, such as 2ms"));
     }
 }

@@ -80,7 +80,7 @@ public final class GroupBuilder<I, O> {
      */
     public GroupBuilder<I, O> suspectAfter(Duration silence) {
         if (silence.isNegative()) {
-            throw new IllegalArgumentException("suspectAfter = " + silence + "; it is zero or longer");
+            throw new IllegalArgumentException("suspectAfter = " + silence + "; expected zero or longer");
         }
         suspectAfter = silence;
         return this;

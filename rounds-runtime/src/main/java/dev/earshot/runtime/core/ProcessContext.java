@@ -200,7 +200,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         }
         if (timeouts == null) {
             throw new RefusedException("the timeout policy " + policy.getClass().getName()
-                    + " gives null for the timeouts of a process; it is to give some");
+                    + " gives null for the timeouts of a process; it must return timeouts");
         }
         return timeouts;
     }

@@ -19,7 +19,7 @@ public record Adversary(long delay, int phases, Lies lies) {
     public Adversary {
         if (delay < Faults.Sender.LOST || phases < 0) {
             throw new IllegalArgumentException(
-                    "an adversary that delays by " + delay + " ns in " + phases + " phases; neither is negative");
+                    "an adversary that delays by " + delay + " ns in " + phases + " phases; neither may be negative");
         }
     }
 

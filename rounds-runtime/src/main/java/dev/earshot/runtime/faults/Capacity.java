@@ -16,7 +16,7 @@ public record Capacity(long perMessage, int queue) {
     public Capacity {
         if (perMessage < 0 || queue < 0) {
             throw new IllegalArgumentException("links that take " + perMessage + " ns for a message and queue " + queue
-                    + " messages; neither is negative");
+                    + " messages; neither may be negative");
         }
     }
 
@@ -28,7 +28,7 @@ public record Capacity(long perMessage, int queue) {
     public static Capacity of(double messagesPerSecond, int queue) {
         if (!(messagesPerSecond >= 1e-3 && messagesPerSecond <= 1e9)) {
             throw new IllegalArgumentException(
-                    "links that carry " + messagesPerSecond + " messages a second; it is from 0.001 to 1,000,000,000");
+                    "a link must carry between 0.001 and 1,000,000,000 messages a second, not " + messagesPerSecond);
         }
         return new Capacity(Math.round(1e9 / messagesPerSecond), queue);
     }

@@ -34,7 +34,7 @@ public final class Clocks {
     public Clocks withRate(int process, double rate) {
         if (!(rate >= 0.01 && rate <= 100)) {
             throw new IllegalArgumentException(
-                    "the clock of p" + process + " runs at a rate of " + rate + "; it is from 0.01 to 100");
+                    "the rate of p" + process + "'s clock must be between 0.01 and 100, but is " + rate);
         }
         double[] copy = rates.clone();
         copy[process] = rate;
@@ -44,7 +44,7 @@ public final class Clocks {
     /** The same with clocks whose rates are drawn uniformly from 1 - drift to 1 + drift; the drift is from 0 to 0.5. */
     public Clocks withDrift(double drift, RandomGenerator random) {
         if (!(drift >= 0 && drift <= 0.5)) {
-            throw new IllegalArgumentException("clocks drift by " + drift + "; it is from 0 to 0.5");
+            throw new IllegalArgumentException("drift must be between 0 and 0.5, but is " + drift);
         }
         Clocks drifting = this;
         for (int p = 0; p < rates.length; p++) {
@@ -59,7 +59,7 @@ public final class Clocks {
      */
     public Clocks withComputing(int process, Duration each) {
         if (each.isNegative()) {
-            throw new IllegalArgumentException("p" + process + " computes for " + each + "; that is not negative");
+            throw new IllegalArgumentException("p" + process + " computes for " + each + "; expected no negative time");
         }
         long[] copy = computing.clone();
         copy[process] = each.toNanos();

@@ -25,8 +25,7 @@ public interface Delay {
     /** Uniformly distributed from least to most. */
     static Delay uniform(Duration least, Duration most) {
         if (least.isNegative() || most.compareTo(least) < 0) {
-            throw new IllegalArgumentException(
-                    "delays from " + least + " to " + most + "; the least is not negative and not above the most");
+            throw new IllegalArgumentException("the least delay must be between 0 and the greatest");
         }
         long from = least.toNanos();
         long to = most.toNanos();
@@ -37,7 +36,7 @@ public interface Delay {
     static Delay exponential(Duration least, Duration mean) {
         if (least.isNegative() || mean.isNegative()) {
             throw new IllegalArgumentException(
-                    "delays from " + least + " with a mean of " + mean + " more; neither is negative");
+                    "delays from " + least + " with a mean of " + mean + " more; neither may be negative");
         }
         long from = least.toNanos();
         double scale = mean.toNanos();
@@ -50,8 +49,10 @@ public interface Delay {
      */
     static Delay logNormal(Duration median, double sigma) {
         if (median.isNegative() || !(sigma >= 0 && sigma <= 10)) {
-            throw new IllegalArgumentException("delays with median " + median + " and sigma " + sigma
-                    + "; the median is not negative, and sigma from 0 to 10");
+            throw new IllegalArgumentException(
+                    median.isNegative()
+                            ? "the median must not be negative"
+                            : "sigma must be between 0 and 10, but is " + sigma);
         }
         double scale = median.toNanos();
         return random -> (long) (scale * StrictMath.exp(sigma * normal(random)));
@@ -63,8 +64,8 @@ public interface Delay {
      */
     static Delay pareto(Duration scale, double shape) {
         if (scale.isNegative() || !(shape > 0)) {
-            throw new IllegalArgumentException("delays from " + scale + " with shape " + shape
-                    + "; the scale is not negative, and the shape is above 0");
+            throw new IllegalArgumentException(
+                    scale.isNegative() ? "the scale must not be negative" : "shape must be above 0, but is " + shape);
         }
         double least = scale.toNanos();
         return random -> (long) Math.min(1e18, least * StrictMath.pow(1 - random.nextDouble(), -1 / shape));
@@ -79,7 +80,7 @@ public interface Delay {
         long[] copy = values.clone();
         if (copy.length == 0 || LongStream.of(copy).anyMatch(value -> value < 0)) {
             throw new IllegalArgumentException(
-                    copy.length + " measured delays; there is at least one, and none is negative");
+                    copy.length + " measured delays; expected at least one, and no negative one");
         }
         return random -> copy[random.nextInt(copy.length)];
     }
@@ -96,7 +97,7 @@ public interface Delay {
     static Delay correlated(Duration mean, Duration deviation, double correlation) {
         requireNormal(mean, deviation);
         if (!(Math.abs(correlation) <= 1)) {
-            throw new IllegalArgumentException("correlation = " + correlation + "; a correlation is from -1 to 1");
+            throw new IllegalArgumentException("correlation must be between -1 and 1, but is " + correlation);
         }
         double fresh = StrictMath.sqrt(1 - correlation * correlation);
         return perLink(link -> {
@@ -116,7 +117,7 @@ public interface Delay {
     private static void requireNormal(Duration mean, Duration deviation) {
         if (mean.isNegative() || deviation.isNegative()) {
             throw new IllegalArgumentException(
-                    "delays with mean " + mean + " and deviation " + deviation + "; neither is negative");
+                    "delays with mean " + mean + " and deviation " + deviation + "; neither may be negative");
         }
     }
 

@@ -27,7 +27,7 @@ public interface Links {
         for (int p = 0; p < copy.length; p++) {
             if (copy[p].length != copy.length) {
                 throw new IllegalArgumentException("row " + p + " of the matrix of links has " + copy[p].length
-                        + " delays; it is one for each of the " + copy.length + " processes");
+                        + " delays; expected one for each of the " + copy.length + " processes");
             }
             copy[p] = copy[p].clone();
         }

@@ -36,10 +36,14 @@ public record Loss(double toBad, double toGood, double inGood, double inBad) {
      * @param length the mean length of a burst in messages, at least 1
      */
     public static Loss bursts(double mean, double length) {
-        if (!(mean >= 0 && mean < 1) || !(length >= 1 && length <= 1e9) || mean > (1 - mean) * length) {
-            throw new IllegalArgumentException("bursts that lose " + mean + " of all messages and are " + length
-                    + " messages long in the mean; the first is from 0 to below 1, the second from 1 on, and at least"
-                    + " loss / (1 - loss), since a link is good for one message between bursts");
+        if (!(mean >= 0 && mean < 1)) {
+            throw new IllegalArgumentException("the loss of bursts must be at least 0 and below 1, but is " + mean);
+        } else if (!(length >= 1 && length <= 1e9)) {
+            throw new IllegalArgumentException("length must be between 1 and 1,000,000,000, but is " + length);
+        } else if (mean > (1 - mean) * length) {
+            throw new IllegalArgumentException(
+                    "bursts of length " + length + " cannot lose " + mean
+                            + " of all messages, since one arrives between two bursts; give a length of at least loss / (1 - loss)");
         }
         return new Loss(mean / (1 - mean) / length, 1 / length, 0, 1);
     }

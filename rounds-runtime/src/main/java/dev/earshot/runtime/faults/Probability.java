@@ -6,7 +6,7 @@ final class Probability {
 
     static double check(String name, double probability) {
         if (!(probability >= 0 && probability <= 1)) {
-            throw new IllegalArgumentException(name + " = " + probability + " is not a probability; it is from 0 to 1");
+            throw new IllegalArgumentException(name + " must be between 0 and 1, but is " + probability);
         }
         return probability;
     }

@@ -25,8 +25,8 @@ record Spells(Duration every, Duration lasting) {
     /** The length of both together, in nanoseconds. */
     static long period(Duration every, Duration lasting) {
         if (every.isNegative() || lasting.isNegative() || every.plus(lasting).toNanos() < 1_000_000) {
-            throw new IllegalArgumentException("something that happens every " + every + " and lasts " + lasting
-                    + "; neither is negative, and both together are at least 1 ms");
+            throw new IllegalArgumentException(
+                    "every and lasting must add up to at least 1ms, and neither may be negative");
         }
         return every.plus(lasting).toNanos();
     }

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.notation;
 
+import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.api.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +75,9 @@ public record NamedValues(String name, List<String> values) {
         Matcher span = SPAN.matcher(QuantityNormaliser.canonical(text));
         if (!span.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a time: a number and ns, us, ms, s or m, as in 20ms");
+                    text.matches("[0-9]{1,12}(\\.[0-9]{1,9})?")
+                            ? "'" + text + "' needs a unit, such as " + text + "ms"
+                            : "'" + text + "' is not a time; expected a number and ns, us, ms, s or m, such as 20ms");
         }
         return Duration.ofNanos(
                 Math.round(Double.parseDouble(span.group(1)) * QuantityNormaliser.nanos(span.group(2))));
@@ -89,7 +92,7 @@ public record NamedValues(String name, List<String> values) {
         if (!text.isEmpty() && (Character.isDigit(text.charAt(0)) || text.charAt(0) == '.')) {
             return span(text);
         }
-        throw new IllegalArgumentException("there is no such form");
+        throw new UnknownFormException(text);
     }
 
     /**
@@ -123,6 +126,6 @@ public record NamedValues(String name, List<String> values) {
         } catch (NumberFormatException e) {
             // said below
         }
-        throw new IllegalArgumentException("'" + text + "' is not a whole number from " + least + " on");
+        throw new IllegalArgumentException("expected a whole number of at least " + least + ", but got '" + text + "'");
     }
 }

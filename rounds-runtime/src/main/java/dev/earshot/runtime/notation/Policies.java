@@ -3,6 +3,7 @@ package dev.earshot.runtime.notation;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -132,6 +133,6 @@ public final class Policies {
     private static <T> T named(Stream<T> all, String text) {
         return all.filter(each -> each.toString().equals(text.strip()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no such rule"));
+                .orElseThrow(() -> new UnknownFormException(text));
     }
 }

@@ -21,7 +21,7 @@ record AdaptiveTimeout(double quantile, double margin, Duration least, Duration 
     AdaptiveTimeout {
         TimeoutPolicy.nanos("least", least);
         if (!(quantile > 0 && quantile <= 1)) {
-            throw new IllegalArgumentException("quantile = " + quantile + "; it is above 0 and at most 1");
+            throw new IllegalArgumentException("quantile must be above 0 and at most 1, but is " + quantile);
         }
         Durations.atLeast("margin", margin, 1);
         Durations.notBelow("most", most, "least", least);

@@ -44,7 +44,8 @@ public record Closing(Rule rule, int count, int of) {
             throw new IllegalArgumentException("count = " + count + "; a round closes on 1 message or more");
         }
         if (rule == Rule.MORE_THAN && (count < 0 || count >= of)) {
-            throw new IllegalArgumentException("more than " + count + "/" + of + "; it is from 0 to below 1");
+            throw new IllegalArgumentException(
+                    "more than " + count + "/" + of + "; expected a fraction from 0 to below 1");
         }
     }
 

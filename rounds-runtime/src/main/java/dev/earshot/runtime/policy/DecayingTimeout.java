@@ -13,7 +13,7 @@ record DecayingTimeout(Duration initial, double factor, Duration cap, double dec
         Durations.atLeast("factor", factor, 1);
         Durations.notBelow("cap", cap, "initial", initial);
         if (!(decay > 0 && decay <= 1)) {
-            throw new IllegalArgumentException("decay = " + decay + "; it is above 0 and at most 1");
+            throw new IllegalArgumentException("decay must be above 0 and at most 1, but is " + decay);
         }
     }
 

@@ -35,7 +35,7 @@ final class Durations {
 
     static void atLeast(String name, double value, double least) {
         if (!(value >= least) || Double.isInfinite(value)) {
-            throw new IllegalArgumentException(name + " = " + text(value) + "; it is at least " + text(least));
+            throw new IllegalArgumentException(name + " must be at least " + text(least) + ", but is " + text(value));
         }
     }
 

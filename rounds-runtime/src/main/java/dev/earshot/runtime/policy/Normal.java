@@ -23,7 +23,8 @@ public final class Normal {
      */
     public static double above(double probability) {
         if (!(probability >= LEAST && probability <= HALF)) {
-            throw new IllegalArgumentException("probability = " + probability + "; it is from 1e-300 to 0.5");
+            throw new IllegalArgumentException(
+                    "probability = " + probability + "; expected a value from 1e-300 to 0.5");
         }
         try {
             double z = NormalDistribution.of(0, 1).inverseSurvivalProbability(probability);

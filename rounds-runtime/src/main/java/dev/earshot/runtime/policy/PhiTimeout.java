@@ -20,8 +20,8 @@ record PhiTimeout(double threshold, int window, Duration deviation, Duration mos
 
     PhiTimeout {
         if (!(threshold >= LOWEST && threshold <= HIGHEST)) {
-            throw new IllegalArgumentException("threshold = " + Durations.text(threshold) + "; it is from " + LOWEST
-                    + " to " + Durations.text(HIGHEST));
+            throw new IllegalArgumentException("threshold = " + Durations.text(threshold) + "; expected a value from "
+                    + LOWEST + " to " + Durations.text(HIGHEST));
         }
         Durations.atLeast("window", window, 1);
         TimeoutPolicy.nanos("deviation", deviation);

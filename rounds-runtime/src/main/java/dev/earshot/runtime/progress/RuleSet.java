@@ -18,6 +18,7 @@ import static dev.earshot.runtime.progress.RuntimeRule.WINDOW;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,7 +74,7 @@ public record RuleSet(String row, int switches) {
         RuleSet rules = TABLE.stream()
                 .filter(it -> it.row.equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no such value"));
+                .orElseThrow(() -> new UnknownFormException(text));
         String changes = text.substring(name.length()).stripTrailing();
         int end = 0;
         for (Matcher change = CHANGE.matcher(changes); change.find(); end = change.end()) {

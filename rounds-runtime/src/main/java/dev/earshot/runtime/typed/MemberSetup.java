@@ -15,6 +15,7 @@ import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.node.Probe;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         try {
             return RoundPolicy.of(Policies.timeout(config.getString("timeout")));
         } catch (IllegalArgumentException e) {
-            throw bad(config, "timeout", e.getMessage() + "; it is " + Policies.TIMEOUTS);
+            throw bad(config, "timeout", UnknownFormException.explain(e, Policies.TIMEOUTS));
         }
     }
 
@@ -85,7 +86,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         }
         String folder = config.getString("journal");
         if (folder.isBlank() || folder.matches("off|false|no")) {
-            throw bad(config, "journal", "it is a folder, or none");
+            throw bad(config, "journal", "expected a folder, or none");
         }
         if (folder.equals("none")) {
             return null;
@@ -115,7 +116,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
     static int count(Config config, String key) {
         int value = config.getInt(key);
         if (value < 1 || value > LARGEST) {
-            throw bad(config, key, "it is a whole number from 1 to " + LARGEST);
+            throw bad(config, key, "expected a whole number from 1 to " + LARGEST);
         }
         return value;
     }

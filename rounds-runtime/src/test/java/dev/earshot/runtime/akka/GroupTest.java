@@ -117,7 +117,7 @@ class GroupTest {
                 .hasMessage(
                         "a group in one JVM has no journals; simulate crash-recovery with Simulation, or deploy members");
         assertThatThrownBy(() -> builder.suspectAfter(Duration.ofSeconds(-1)))
-                .hasMessage("suspectAfter = PT-1S; it is zero or longer");
+                .hasMessage("suspectAfter = PT-1S; expected zero or longer");
     }
 
     @Test
@@ -699,7 +699,7 @@ class GroupTest {
                         .policy(RoundPolicy.of((n, rounds) -> null))
                         .start())
                 .isInstanceOf(RefusedException.class)
-                .hasMessageEndingWith(" gives null for the timeouts of a process; it is to give some");
+                .hasMessageEndingWith(" gives null for the timeouts of a process; it must return timeouts");
     }
 
     @Test

@@ -82,14 +82,12 @@ class FaultsTest {
 
     @Test
     void rates_and_delays_that_make_no_sense_are_refused() {
-        assertThatThrownBy(() -> Faults.seeded(1).loss(1.5))
-                .hasMessage("loss = 1.5 is not a probability; it is from 0 to 1");
+        assertThatThrownBy(() -> Faults.seeded(1).loss(1.5)).hasMessage("loss must be between 0 and 1, but is 1.5");
         assertThatThrownBy(() -> Faults.seeded(1).repetition(Double.NaN))
-                .hasMessage("repetition = NaN is not a probability; it is from 0 to 1");
+                .hasMessage("repetition must be between 0 and 1, but is NaN");
         assertThatThrownBy(() -> Delay.uniform(Duration.ofNanos(2), Duration.ofNanos(1)))
-                .hasMessage("delays from PT0.000000002S to PT0.000000001S; the least is not negative and not above the"
-                        + " most");
+                .hasMessage("the least delay must be between 0 and the greatest");
         assertThatThrownBy(() -> Delay.exponential(Duration.ZERO, Duration.ofNanos(-1)))
-                .hasMessage("delays from PT0S with a mean of PT-0.000000001S more; neither is negative");
+                .hasMessage("delays from PT0S with a mean of PT-0.000000001S more; neither may be negative");
     }
 }

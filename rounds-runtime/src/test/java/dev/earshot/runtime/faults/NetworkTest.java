@@ -120,7 +120,7 @@ class NetworkTest {
         assertThat(regions.fate(2, -1, 0)).isBetween(80_000_000L, 120_000_000L);
         assertThat(regions.fate(0, -1, 0)).isBetween(28_000_000L, 42_000_000L);
         assertThatThrownBy(() -> Links.matrix(new Delay[][] {new Delay[2], new Delay[1]}))
-                .hasMessage("row 1 of the matrix of links has 1 delays; it is one for each of the 2 processes");
+                .hasMessage("row 1 of the matrix of links has 1 delays; expected one for each of the 2 processes");
     }
 
     @Test
@@ -129,24 +129,21 @@ class NetworkTest {
 
         assertThat(IntStream.range(0, 100).mapToLong(i -> sender.fate(1, -1, 0)).distinct())
                 .containsExactlyInAnyOrder(3L, 5L, 9L);
-        assertThatThrownBy(Delay::measured)
-                .hasMessage("0 measured delays; there is at least one, and none is negative");
+        assertThatThrownBy(Delay::measured).hasMessage("0 measured delays; expected at least one, and no negative one");
     }
 
     @Test
     void numbers_that_make_no_sense_are_refused() {
         assertThatThrownBy(() -> Loss.bursts(0.9, 2))
-                .hasMessage("bursts that lose 0.9 of all messages and are 2.0 messages long in the mean; the first is"
-                        + " from 0 to below 1, the second from 1 on, and at least loss / (1 - loss), since a link is"
-                        + " good for one message between bursts");
-        assertThatThrownBy(() -> new Loss(0, 2, 0, 0))
-                .hasMessage("to-good = 2.0 is not a probability; it is from 0 to 1");
+                .hasMessage(
+                        "bursts of length 2.0 cannot lose 0.9 of all messages, since one arrives between two bursts;"
+                                + " give a length of at least loss / (1 - loss)");
+        assertThatThrownBy(() -> new Loss(0, 2, 0, 0)).hasMessage("to-good must be between 0 and 1, but is 2.0");
         assertThatThrownBy(() -> Capacity.of(0, 1))
-                .hasMessage("links that carry 0.0 messages a second; it is from 0.001 to 1,000,000,000");
+                .hasMessage("a link must carry between 0.001 and 1,000,000,000 messages a second, not 0.0");
         assertThatThrownBy(() -> Clocks.exact(3).withRate(1, 0))
-                .hasMessage("the clock of p1 runs at a rate of 0.0; it is from 0.01 to 100");
+                .hasMessage("the rate of p1's clock must be between 0.01 and 100, but is 0.0");
         assertThatThrownBy(() -> Plan.pauses(Duration.ZERO, Duration.ZERO))
-                .hasMessage("something that happens every PT0S and lasts PT0S; neither is negative, and both together"
-                        + " are at least 1 ms");
+                .hasMessage("every and lasting must add up to at least 1ms, and neither may be negative");
     }
 }

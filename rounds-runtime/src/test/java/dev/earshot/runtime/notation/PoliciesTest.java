@@ -56,9 +56,9 @@ class PoliciesTest {
 
     @Test
     void what_is_no_policy_is_refused_with_what_is_wrong() {
-        assertThatThrownBy(() -> Policies.timeout("backoff(5ms)")).hasMessage("there is no such form");
+        assertThatThrownBy(() -> Policies.timeout("backoff(5ms)")).hasMessage("'backoff(5ms)' is not understood");
         assertThatThrownBy(() -> Policies.timeout("chen(window 0, margin 5ms, most 1s)"))
-                .hasMessage("'0' is not a whole number from 1 on");
+                .hasMessage("expected a whole number of at least 1, but got '0'");
         assertThatThrownBy(() -> Policies.timeout("linear(5ms, step 0ms, cap 1s)"))
                 .hasMessage("step = PT0S; a timeout is longer than zero");
         assertThatThrownBy(() -> Policies.timeout("999999999999m"))
@@ -67,8 +67,9 @@ class PoliciesTest {
                 .hasMessageContaining("cap = PT");
         assertThatThrownBy(() -> Policies.timeout("5 apples")).hasMessageContaining("'5 apples' is not a time");
         assertThatThrownBy(() -> Policies.closing("more-than(3/3)"))
-                .hasMessage("more than 3/3; it is from 0 to below 1");
-        assertThatThrownBy(() -> Policies.closing("sometimes")).hasMessage("there is no such rule");
-        assertThatThrownBy(() -> Policies.catchUp("after(0)")).hasMessage("'0' is not a whole number from 1 on");
+                .hasMessage("more than 3/3; expected a fraction from 0 to below 1");
+        assertThatThrownBy(() -> Policies.closing("sometimes")).hasMessage("'sometimes' is not understood");
+        assertThatThrownBy(() -> Policies.catchUp("after(0)"))
+                .hasMessage("expected a whole number of at least 1, but got '0'");
     }
 }

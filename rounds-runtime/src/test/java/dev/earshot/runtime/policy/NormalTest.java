@@ -13,6 +13,7 @@ class NormalTest {
         assertThat(Normal.above(0.025)).isEqualTo(1.959963985);
         assertThat(Normal.above(2.866515719e-7)).isCloseTo(5, within(1e-8));
         assertThat(Normal.above(6.220960574e-16)).isCloseTo(8, within(1e-8));
-        assertThatThrownBy(() -> Normal.above(0.6)).hasMessage("probability = 0.6; it is from 1e-300 to 0.5");
+        assertThatThrownBy(() -> Normal.above(0.6))
+                .hasMessage("probability = 0.6; expected a value from 1e-300 to 0.5");
     }
 }

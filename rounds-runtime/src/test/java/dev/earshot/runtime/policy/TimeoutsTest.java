@@ -73,16 +73,18 @@ class TimeoutsTest {
                 .hasMessage("cap = 1ns is below initial = 1ms");
         assertThatThrownBy(() -> TimeoutPolicy.adaptive(MS, Duration.ofNanos(1)))
                 .hasMessage("most = 1ns is below least = 1ms");
-        assertThatThrownBy(() -> TimeoutPolicy.adaptive(0.9, 0.5, MS, MS)).hasMessage("margin = 0.5; it is at least 1");
+        assertThatThrownBy(() -> TimeoutPolicy.adaptive(0.9, 0.5, MS, MS))
+                .hasMessage("margin must be at least 1, but is 0.5");
         assertThatThrownBy(() -> TimeoutPolicy.backoff(MS, 2, MS, 0))
-                .hasMessage("decay = 0.0; it is above 0 and at most 1");
+                .hasMessage("decay must be above 0 and at most 1, but is 0.0");
         assertThatThrownBy(() -> TimeoutPolicy.jacobson(Double.POSITIVE_INFINITY, MS, MS))
-                .hasMessage("deviations = Infinity; it is at least 0");
-        assertThatThrownBy(() -> TimeoutPolicy.chen(0, MS, MS)).hasMessage("window = 0; it is at least 1");
+                .hasMessage("deviations must be at least 0, but is Infinity");
+        assertThatThrownBy(() -> TimeoutPolicy.chen(0, MS, MS)).hasMessage("window must be at least 1, but is 0");
         assertThatThrownBy(() -> TimeoutPolicy.phi(0.1, 1, MS, MS))
-                .hasMessage("threshold = 0.1; it is from 0.5 to 300");
+                .hasMessage("threshold = 0.1; expected a value from 0.5 to 300");
         assertThatThrownBy(() -> Closing.first(0)).hasMessage("count = 0; a round closes on 1 message or more");
-        assertThatThrownBy(() -> Closing.moreThan(2, 2)).hasMessage("more than 2/2; it is from 0 to below 1");
+        assertThatThrownBy(() -> Closing.moreThan(2, 2))
+                .hasMessage("more than 2/2; expected a fraction from 0 to below 1");
         assertThatThrownBy(() -> RoundPolicy.timeout(MS).withAhead(-1)).hasMessage("ahead = -1; at least 0 is needed");
         assertThatThrownBy(() -> CatchUp.after(0)).hasMessage("catch up after 0 senders; at least 1 is needed");
     }

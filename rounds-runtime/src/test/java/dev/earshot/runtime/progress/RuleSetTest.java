@@ -43,7 +43,7 @@ class RuleSetTest {
     void a_wrong_text_is_refused_with_the_part_that_is_wrong() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RuleSet.parse("0.4"))
-                .withMessage("there is no such value");
+                .withMessage("'0.4' is not understood");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RuleSet.parse("0.6 quiet"))
                 .withMessage("'quiet' is not + or - and a rule");

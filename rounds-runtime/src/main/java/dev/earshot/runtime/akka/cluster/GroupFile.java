@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.wire.Endpoint;
 import java.net.URI;
@@ -80,7 +81,7 @@ final class GroupFile {
     private GroupConfig group() {
         String name = section.getString("name");
         if (!name.matches("[a-z]([a-z0-9-]{0,61}[a-z0-9])?")) {
-            throw bad("name", "it is lower-case letters, digits and hyphens, since it stands in certificates");
+            throw bad("name", "expected lower-case letters, digits and hyphens, since certificates carry the name");
         }
         List<Endpoint> members = members();
         return new GroupConfig(
@@ -137,7 +138,7 @@ final class GroupFile {
                 throw new URISyntaxException(host, "nobody is reached there");
             }
         } catch (URISyntaxException e) {
-            throw bad("host", "it is the name or address under which the others reach the member, without a port");
+            throw bad("host", "expected the name or address at which the others reach the member, without a port");
         }
         int port = number("port", section.getInt("port"), section.hasPath("client-port") ? LAST_PORT : LAST_PORT - 100);
         return new Endpoint(
@@ -156,7 +157,7 @@ final class GroupFile {
     private int parameter(String key) {
         double value = section.getDouble(key);
         if (value != (int) value) {
-            throw bad(key, "it is a whole number");
+            throw bad(key, "expected a whole number");
         }
         return (int) value;
     }
@@ -218,7 +219,7 @@ final class GroupFile {
         try {
             return read.apply(text(key, byDefault));
         } catch (IllegalArgumentException e) {
-            throw bad(key, e.getMessage() + "; it is " + allowed);
+            throw bad(key, UnknownFormException.explain(e, allowed));
         }
     }
 
@@ -232,7 +233,7 @@ final class GroupFile {
         }
         double value = section.getDouble(key);
         if (value < 1 || value > most || value != Math.rint(value)) {
-            throw bad(key, "it is a whole number from 1 to " + most);
+            throw bad(key, "expected a whole number from 1 to " + most);
         }
         return (int) value;
     }

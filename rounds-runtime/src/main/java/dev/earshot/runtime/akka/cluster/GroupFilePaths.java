@@ -91,7 +91,7 @@ record GroupFilePaths(Path folder, Consumer<String> warnings) {
 
     private Path meant(String text) {
         if (UNEXPANDED.matcher(text).matches()) {
-            throw new IllegalArgumentException("it is a path, without blanks around it; ~/ is the home folder, and a"
+            throw new IllegalArgumentException("expected a path, without blanks around it; ~/ is the home folder, and a"
                     + " variable stands outside the quotes, as in ${HOME}\"/earshot\"");
         }
         Path path = UserPaths.resolve(folder, text);

@@ -148,7 +148,7 @@ class GroupFileTest {
 
     @Test
     void a_parameter_is_not_rounded() {
-        refused("parameters.f = 1.5", "parameters.f is '1.5': it is a whole number");
+        refused("parameters.f = 1.5", "parameters.f is '1.5': expected a whole number");
     }
 
     @ParameterizedTest
