@@ -27,17 +27,18 @@ import dev.earshot.cli.verify.ThresholdsCommand;
 import dev.earshot.cli.verify.VerifyCommand;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 
 /** The available commands. */
 @CommandLine.Command(
         name = "earshot",
-        description =
-                "Distributed algorithms in the Heard-Of model: list, show, verify, explore, run, simulate, sample,"
-                        + " experiment with and replay them.",
+        description = "Prove, model-check, simulate and run distributed algorithms in the Heard-Of model.",
+        customSynopsis = "earshot [-hV] [COMMAND]",
         versionProvider = Version.class,
         footerHeading = "%nExit codes:%n",
         footer = {
@@ -48,7 +49,9 @@ import picocli.CommandLine.Option;
             "  4  internal error"
         })
 final class Commands {
-    /** In the order in which the help lists them. */
+    /** The options that are answered without any command. */
+    private static final Set<String> OWN_OPTIONS = Set.of("-h", "--help", "-V", "--version");
+
     private static final List<Class<?>> ALL = List.of(
             ListCommand.class,
             ShowCommand.class,
@@ -92,6 +95,9 @@ final class Commands {
 
     /** The command line for these arguments. Building a command is slow, so it has only the one that they start with. */
     static CommandLine lineFor(String... args) {
+        if (args.length == 1 && OWN_OPTIONS.contains(args[0])) {
+            return line(List.of());
+        }
         return ALL.stream()
                 // these two use the other commands
                 .filter(type -> type != CompletionCommand.class && type != MergeCommand.class)
@@ -118,6 +124,8 @@ final class Commands {
                 .filter(Objects::nonNull)
                 .forEach(command -> SettingOptions.add(command.getCommandSpec()));
         style(line);
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandOverview(ALL));
         return line;
     }
 

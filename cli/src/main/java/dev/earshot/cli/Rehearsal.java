@@ -53,6 +53,8 @@ final class Rehearsal {
                 new Folders());
         Shell.run(console, "list");
         Shell.run(console, "--help");
+        // loads the options of all commands
+        Commands.line();
         // the second time loads what reads the cache
         for (int i = 0; i < 2; i++) {
             Shell.run(console, "verify", "LastVoting", "--cases", "20");

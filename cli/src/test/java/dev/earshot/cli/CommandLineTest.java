@@ -25,6 +25,13 @@ class CommandLineTest {
     Path folder;
 
     @Test
+    void the_help_lists_each_command_under_one_task() {
+        assertThat(CommandOverview.TASKS.stream().flatMap(task -> task.commands().stream()))
+                .containsExactlyInAnyOrderElementsOf(
+                        Commands.line().getSubcommands().keySet());
+    }
+
+    @Test
     void every_command_has_its_help() {
         StringBuilder help = new StringBuilder(Ran.in(folder, "--help").out());
         for (String command : Commands.line().getSubcommands().keySet()) {
