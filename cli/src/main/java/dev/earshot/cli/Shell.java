@@ -81,7 +81,7 @@ public final class Shell {
                             "the protocol's code threw " + thrown.getClass().getName()
                                     + (message == null ? "" : ": " + message) + " at " + ProtocolException.place(code)
                                     + (thrown == e ? "" : ", in a static initialiser")
-                                    + "; what it does must be defined wherever it is used"))
+                                    + "; it must not throw"))
                     .orElseGet(() -> broken(console.err(), e, args));
         }
     }

@@ -121,7 +121,7 @@ class BadInputTest {
         for (String engine : List.of("simulated", "akka")) {
             refused(
                     "inputs is 'equal': the inputs 2,2,2 of Third are not as given: \"there are more than three\" is false"
-                            + " of them, and nothing is claimed of such runs; random ones are made up until they are",
+                            + " of them, and nothing is claimed of such runs; choose random inputs, which always meet the condition",
                     "experiment",
                     "--set",
                     "protocol=" + third + "(k=3)",
@@ -303,7 +303,7 @@ class BadInputTest {
 
         refused(
                 "the protocol's code threw java.lang.NumberFormatException: For input string: \"two\" at Angry.java:4, in a"
-                        + " static initialiser; what it does must be defined wherever it is used",
+                        + " static initialiser; it must not throw",
                 "verify",
                 "Angry",
                 "--classpath",
@@ -328,8 +328,7 @@ class BadInputTest {
 
         Javac.compiled(folder, "Angry", "public class Angry { static final int X = 1 / Integer.parseInt(\"0\"); }");
         refused(
-                "the static initialiser of class Angry threw java.lang.ArithmeticException: / by zero at Angry.java:1; a"
-                        + " class must be loaded before anything can be known of it",
+                "the static initialiser of class Angry threw java.lang.ArithmeticException: / by zero at Angry.java:1; mend it, so that the class can be loaded",
                 "sample",
                 "Angry",
                 "--n",

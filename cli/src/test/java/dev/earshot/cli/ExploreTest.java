@@ -230,8 +230,8 @@ class ExploreTest {
                 .isEqualTo("error: --without: OneThirdRule has no assumption \"majority\"; it has none\n");
         assertThat(earshot("explore", "OneThirdRule", "--n", "3", "--budget", "state=3")
                         .err())
-                .startsWith("error: invalid value for option '--budget': 'state=3' is no part of a budget; parts are"
-                        + " states=COUNT, memory=SIZE and time=SPAN");
+                .startsWith("error: invalid value for option '--budget': 'state=3' is not part of a budget; expected"
+                        + " states, memory or time");
         assertThat(earshot("explore", "OneThirdRule", "--n", "31").err())
                 .startsWith("error: n = 31; exploration takes 1 to 30 processes");
         assertThat(earshot("explore", "--n", "3").err())

@@ -145,7 +145,7 @@ class MergeRefusalTest {
     private String damage(UnaryOperator<String> edit) throws IOException {
         Files.writeString(folder.resolve(SECOND), edit.apply(Files.readString(made.resolve(SECOND))));
         String refusal = refusal("merge o");
-        String before = "'" + SECOND + "' is no whole shard: ";
+        String before = "'" + SECOND + "' is not a complete shard: ";
         assertThat(refusal).startsWith(before).endsWith(AGAIN);
         return refusal.substring(before.length(), refusal.length() - AGAIN.length());
     }

@@ -71,9 +71,8 @@ class NewCommandTest {
         Files.writeString(folder.resolve("file"), "mine");
 
         assertThat(Ran.in(folder, "new", "full").err())
-                .isEqualTo(
-                        "error: full has files in it, which are not to be mixed with a new project; name a folder that is"
-                                + " empty or not there yet, or give --add to put Earshot into that project\n");
+                .isEqualTo("error: full is not empty; name a folder that is"
+                        + " empty or not there yet, or give --add to put Earshot into that project\n");
         assertThat(Ran.in(folder, "new", "file").err())
                 .isEqualTo("error: file is a file; name a folder that is empty or not there yet\n");
         assertThat(folder.resolve("full/pom.xml")).content().isEqualTo("mine");
@@ -83,7 +82,7 @@ class NewCommandTest {
     void a_package_that_java_does_not_allow_is_refused() {
         Ran ran = Ran.in(folder, "new", "vote", "--package", "Org Example");
 
-        assertThat(ran.err()).startsWith("error: --package is 'Org Example', which is no name of a package;");
+        assertThat(ran.err()).startsWith("error: --package is 'Org Example', which is not a package name;");
         assertThat(ran.exit()).isEqualTo(3);
         assertThat(folder.resolve("vote")).doesNotExist();
     }

@@ -156,7 +156,7 @@ class NewProjectTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             --name=class          | --name is 'class', a keyword of Java; choose a name such as FastVoting
-            --name=../Up          | --name is '../Up', which is no name of a class; write a capital and then letters, digits or _, at most 100 in all and in ASCII, as in FastVoting
+            --name=../Up          | --name is '../Up', which is not a class name; expected a capital and then letters, digits or _, at most 100 in all and in ASCII, as in FastVoting
             --name=PAXOS          | --name is 'PAXOS', like Paxos of the catalogue, so a command without --classpath would verify that and not yours; choose another, such as MyPaxos
             --name=Mailbox        | --name is 'Mailbox', but the algorithm or its test uses Mailbox for something else; choose another, such as MyMailbox
             --name=Collect        | --name is 'Collect', but the algorithm or its test uses Collect for something else; choose another, such as MyCollect

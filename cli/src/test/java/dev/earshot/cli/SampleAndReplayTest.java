@@ -230,7 +230,7 @@ class SampleAndReplayTest {
         Ran specified = earshot("sample", "tutorial.MajorityVote", "--n", "3", "--classpath", claims);
         assertThat(specified.both())
                 .isEqualTo("error: the protocol's code threw java.lang.ArithmeticException: / by zero at"
-                        + " MajorityVote.java:52; what it does must be defined wherever it is used\n");
+                        + " MajorityVote.java:52; it must not throw\n");
         assertThat(specified.exit()).isEqualTo(3);
     }
 
@@ -258,8 +258,7 @@ class SampleAndReplayTest {
         earshot("sample", "tutorial.MajorityVote", "--n", "3", "--classpath", classes);
 
         refused(
-                "'target/earshot/sample-MajorityVote-agreement.itf.json' is a run of tutorial.MajorityVote, which is no class of"
-                        + " Earshot; say with --classpath where it is",
+                "'target/earshot/sample-MajorityVote-agreement.itf.json' is a run of tutorial.MajorityVote, which is not in the catalogue; say with --classpath where it is",
                 "target/earshot/sample-MajorityVote-agreement.itf.json");
     }
 

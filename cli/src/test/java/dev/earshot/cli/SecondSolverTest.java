@@ -198,7 +198,7 @@ class SecondSolverTest {
                                 + " solver says unsat and sat; give a command that takes the name of a file in SMT-LIB 2 as its"
                                 + " last argument, such as cvc5 or z3\n");
         assertThat(liar.exit()).isEqualTo(3);
-        assertThat(missing.both()).startsWith("error: --second-solver 'no-such-solver' is no solver: ");
+        assertThat(missing.both()).startsWith("error: --second-solver 'no-such-solver' does not work as a solver: ");
         assertThat(missing.exit()).isEqualTo(3);
     }
 

@@ -110,7 +110,7 @@ public final class ClassPath {
         } catch (ExceptionInInitializerError e) {
             throw new InputException(
                     "the static initialiser of class " + name + " threw " + e.getCause() + where(e.getCause())
-                            + "; a class must be loaded before anything can be known of it",
+                            + "; mend it, so that the class can be loaded",
                     e);
         } catch (LinkageError e) {
             throw new InputException(

@@ -166,9 +166,9 @@ public final class OptionValues {
                         new ExplorationOptions.Budget(
                                 budget.states(), budget.bytes(), Optional.of(new Span().convert(value)));
                     default ->
-                        throw new TypeConversionException("'" + part
-                                + "' is no part of a budget; parts are states=COUNT, memory=SIZE and time=SPAN, separated by"
-                                + " commas, as in states=1000000,memory=2g,time=30s");
+                        throw new TypeConversionException(
+                                "'" + part
+                                        + "' is not part of a budget; expected states, memory or time, as in states=1000000,memory=2g,time=30s");
                 };
             }
             return budget;

@@ -134,7 +134,8 @@ public final class Protocols {
             return use.get();
         } catch (LinkageError e) {
             throw new InputException(
-                    "class " + type.getName() + " cannot be used: " + e + "; what it uses is to be on --classpath, too",
+                    "class " + type.getName() + " cannot be used: " + e
+                            + "; put the classes that it uses on --classpath",
                     e);
         }
     }

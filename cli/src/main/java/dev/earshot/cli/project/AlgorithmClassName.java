@@ -37,7 +37,7 @@ record AlgorithmClassName(String packageName, String className) {
     private static void checkPackage(String name) {
         if (!PACKAGE.matcher(name).matches()) {
             throw new InputException("--package is '" + name
-                    + "', which is no name of a package; write words of small letters with dots between them, as in"
+                    + "', which is not a package name; expected lower-case words separated by dots, such as"
                     + " org.example");
         }
         for (String word : name.split("\\.")) {
@@ -57,8 +57,9 @@ record AlgorithmClassName(String packageName, String className) {
             throw new InputException("--name is '" + name + "', a keyword of Java; choose a name such as FastVoting");
         }
         if (name.length() > LONGEST || !CLASS.matcher(name).matches()) {
-            throw new InputException("--name is '" + name + "', which is no name of a class; write a capital and then"
-                    + " letters, digits or _, at most " + LONGEST + " in all and in ASCII, as in FastVoting");
+            throw new InputException("--name is '" + name
+                    + "', which is not a class name; expected a capital and then letters, digits or _, at most "
+                    + LONGEST + " in all and in ASCII, as in FastVoting");
         }
         Catalog.find(name).ifPresent(entry -> {
             throw new InputException("--name is '" + name + "', like " + entry.name() + " of the catalogue, so a"

@@ -67,12 +67,11 @@ record ProjectFolder(Path root, Path shown) {
         }
         try (Stream<Path> files = Files.list(root)) {
             if (files.anyMatch(file -> !file.endsWith(".git"))) {
-                throw new InputException(
-                        shown + " has files in it, which are not to be mixed with a new project; name a"
-                                + " folder that is empty or not there yet"
-                                + (Stream.of(BuildTool.values()).anyMatch(this::isBuiltBy)
-                                        ? ", or give --add to put Earshot into that project"
-                                        : ""));
+                throw new InputException(shown + " is not empty; name a"
+                        + " folder that is empty or not there yet"
+                        + (Stream.of(BuildTool.values()).anyMatch(this::isBuiltBy)
+                                ? ", or give --add to put Earshot into that project"
+                                : ""));
             }
         }
     }
@@ -154,8 +153,8 @@ record ProjectFolder(Path root, Path shown) {
             return "";
         }
         if (Files.size(path) > LARGEST_FILE) {
-            throw new InputException(shown.resolve(file) + " is larger than 16 MiB, which is more than is read of a"
-                    + " project's file; move it away");
+            throw new InputException(shown.resolve(file)
+                    + " is larger than 16 MiB, which is the limit for a project's file; move it away");
         }
         return Files.readString(path, StandardCharsets.ISO_8859_1);
     }

@@ -90,7 +90,7 @@ public final class ReplayCommand extends Question {
         ClassPath path = classPath.get(console);
         Class<?> type = path.find(recorded.protocol())
                 .orElseThrow(() -> new InputException("'" + file + "' is a run of " + recorded.protocol()
-                        + ", which is no class of Earshot"
+                        + ", which is not in the catalogue"
                         + (path.toString().isEmpty() ? "" : " and not on --classpath " + path)
                         + "; say with --classpath where it is"));
         Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());

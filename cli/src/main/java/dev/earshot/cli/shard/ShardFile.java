@@ -62,8 +62,8 @@ record ShardFile(
     }
 
     static InputException damaged(String name, String fault) {
-        return new InputException(
-                "'" + name + "' is no whole shard: " + fault + "; copy it again, or remove it and run its shard again");
+        return new InputException("'" + name + "' is not a complete shard: " + fault
+                + "; copy it again, or remove it and run its shard again");
     }
 
     private static final class Reading {

@@ -64,7 +64,7 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
             }
         } catch (SecondSolverException e) {
             throw new InputException(
-                    "--second-solver '" + command + "' is no solver: " + e.getMessage()
+                    "--second-solver '" + command + "' does not work as a solver: " + e.getMessage()
                             + "; give a command that takes the name of a file in SMT-LIB 2 as its last argument, such as"
                             + " cvc5 or z3",
                     e);

@@ -25,8 +25,8 @@ final class ProposedInputs {
             try {
                 protocol.requireGiven(inputs);
             } catch (IllegalArgumentException e) {
-                throw new BadExperimentException(List.of(
-                        "inputs is '" + how + "': " + e.getMessage() + "; random ones are made up until they are"));
+                throw new BadExperimentException(List.of("inputs is '" + how + "': " + e.getMessage()
+                        + "; choose random inputs, which always meet the condition"));
             }
             return inputs;
         }

@@ -75,7 +75,7 @@ final class DraftFactory {
         ScheduleDraft.requireWithinLimits(file.n(), 0);
         Class<?> type = classes.find(file.protocol())
                 .orElseThrow(() -> new InputException("'" + name + "' is a run of " + file.protocol()
-                        + ", which is no class of Earshot and not on --classpath; say with --classpath where it is"));
+                        + ", which is not in the catalogue and not on --classpath; say with --classpath where it is"));
         Protocol<?> protocol = Protocols.make(type, file.parameters());
         Recording recording = file.decode(protocol);
         ScheduleDraft draft = LoadedDraft.draft(protocol, recording.schedule());
