@@ -1,6 +1,7 @@
 package dev.earshot.experiments;
 
 import dev.earshot.experiments.latency.DelayFile;
+import dev.earshot.experiments.latency.DelayFileRules;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,14 +28,14 @@ final class DelayFiles {
     private record Group(String text, int n) {}
 
     private final Path directory;
-    final boolean former;
+    final DelayFileRules rules;
     private final Map<String, Supplier<Contents>> contents = new HashMap<>();
     private final Map<Group, DelayFile.Reading> readings = new LinkedHashMap<>();
     private long lines;
 
-    /** With paths relative to this folder; {@code former} reads as 0.5.0 did. */
-    DelayFiles(Path directory, boolean former) {
-        this.former = former;
+    /** With paths relative to this folder. */
+    DelayFiles(Path directory, DelayFileRules rules) {
+        this.rules = rules;
         this.directory = directory;
     }
 
@@ -56,7 +57,9 @@ final class DelayFiles {
     /** The name of the file, and what was read from it for a group of n. */
     synchronized String summary(String text, int n) {
         return contents(text).name() + ": " + reading(text, n).summary()
-                + (former ? "; read as before 0.6.0, so check that a new study reads the same" : "");
+                + (rules == DelayFileRules.RELEASE_0_5
+                        ? "; read as before 0.6.0, so check that a new study reads the same"
+                        : "");
     }
 
     private Contents contents(String text) {
@@ -66,7 +69,7 @@ final class DelayFiles {
     /** A failure is kept too, since a pipe can be read only once. */
     private Supplier<Contents> read(String text) {
         try {
-            DelayFile file = DelayFile.open(text, directory, former);
+            DelayFile file = DelayFile.open(text, directory, rules);
             if (lines + file.lines() > MAX_LINES) {
                 throw new IllegalArgumentException("with " + file.name() + " the delay files have more than "
                         + MAX_LINES + " lines together, which is the limit");

@@ -49,6 +49,15 @@ public record Experiment(
         return new ExperimentReader(entries, protocols, models).experiment();
     }
 
+    /** The name that these entries give an experiment, which is known before they are checked. */
+    public static String nameIn(List<SettingLine> entries) {
+        return entries.stream()
+                .filter(entry -> entry.key().equals("experiment"))
+                .flatMap(entry -> entry.values().stream())
+                .map(SettingLine.Value::text)
+                .reduce(ExperimentReader.DEFAULT_NAME, (earlier, later) -> later);
+    }
+
     /** The axes that reports and the identity of a folder {@linkplain Key#isNamed name}. */
     public Map<Key, List<String>> namedAxes() {
         Map<Key, List<String>> named = new LinkedHashMap<>(axes);

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Builds an experiment from entries, collecting all errors before it reports them. */
 final class ExperimentReader {
+    static final String DEFAULT_NAME = "experiment";
+
     /** What an experiment has besides the keys of its grid. */
     private static final List<String> OTHERS =
             List.of("experiment", "question", "repetitions", "seed", "until", "x", "rows");
@@ -71,7 +73,7 @@ final class ExperimentReader {
     }
 
     Experiment experiment() {
-        String name = single("experiment", "experiment", text -> text, "a name");
+        String name = single("experiment", DEFAULT_NAME, text -> text, "a name");
         String question = single("question", "", text -> text, "a text");
         Integer repetitions =
                 single("repetitions", "20", text -> NamedValues.count(text, 1), "a whole number from 1 on");

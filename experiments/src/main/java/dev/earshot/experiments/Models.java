@@ -1,6 +1,7 @@
 package dev.earshot.experiments;
 
 import dev.earshot.experiments.latency.DelayFile;
+import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.MessageLoss;
@@ -49,14 +50,14 @@ public final class Models {
      * @param directory the base of relative file paths
      */
     public Models(ClassLoader classes, Path directory) {
-        this(classes, directory, false);
+        this(classes, directory, DelayFileRules.NEW_STUDY);
     }
 
-    /** The same; {@code former} reads delay files as 0.5.0 did, to repeat its runs. */
-    public Models(ClassLoader classes, Path directory, boolean former) {
+    /** The same, with these rules for delay files. */
+    public Models(ClassLoader classes, Path directory, DelayFileRules rules) {
         this.classes = classes;
         this.directory = directory;
-        this.files = new DelayFiles(directory, former);
+        this.files = new DelayFiles(directory, rules);
     }
 
     /** Where classes are looked for. */
@@ -102,7 +103,7 @@ public final class Models {
 
     /** The same classes and folder, with no file read yet. */
     Models afresh() {
-        return new Models(classes, directory, files.former);
+        return new Models(classes, directory, files.rules);
     }
 
     /** What was read from each file that a parsed text names, for a group of n. */

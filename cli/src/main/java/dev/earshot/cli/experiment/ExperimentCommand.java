@@ -23,7 +23,6 @@ import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.ShardWriter;
 import dev.earshot.cli.shard.Shardable;
 import dev.earshot.experiments.Experiment;
-import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
@@ -117,14 +116,16 @@ public final class ExperimentCommand extends Question implements Shardable {
         Optional<ShardSet> shards = sharding.merged();
         List<SettingLine> entries = shards.map(ExperimentShards::entries)
                 .orElseGet(() -> ExperimentLoader.entries(console, file, settings));
-        Experiment experiment = shards.isPresent()
-                ? ExperimentLoader.stored(console, classPath, entries)
-                : ExperimentLoader.read(console, classPath, entries);
-        SettingOptions.noteFilesRead(console, experiment);
-
         Path relative = folder != null
                 ? folder
-                : Path.of("target", "earshot", experiment.name().replaceAll("[^\\w-]+", "-"));
+                : Path.of("target", "earshot", Experiment.nameIn(entries).replaceAll("[^\\w-]+", "-"));
+        Experiment experiment = shards.isPresent()
+                ? ExperimentLoader.stored(console, classPath, entries)
+                : shard.isPresent()
+                        ? ExperimentLoader.read(console, classPath, entries)
+                        : ExperimentLoader.continuing(console, classPath, entries, relative);
+        SettingOptions.noteFilesRead(console, experiment);
+
         if (shard.isPresent()) {
             // shards name these keys, since a merge takes their absence for the former defaults
             List<SettingLine> named = LegacyDefaults.under(
@@ -137,24 +138,7 @@ public final class ExperimentCommand extends Question implements Shardable {
         } else if (shards.isPresent()) {
             return merged(console, experiment, entries, shards.get(), relative);
         }
-        List<Map.Entry<Key, String>> kept = LegacyDefaults.ALL.stream()
-                .filter(it -> entries.stream()
-                        .noneMatch(entry -> entry.key().equals(it.getKey().word())))
-                .filter(it -> Origin.has(console.resolve(relative), it.getKey(), it.getValue()))
-                .toList();
-        for (Map.Entry<Key, String> former : kept) {
-            console.err()
-                    .println("note: the study in " + relative + " keeps "
-                            + former.getKey().word() + ": "
-                            + former.getValue() + ", with which it was made; another --out gets the default, "
-                            + former.getKey().byDefault());
-        }
-        return whole(
-                console,
-                kept.isEmpty()
-                        ? experiment
-                        : ExperimentLoader.read(console, classPath, LegacyDefaults.under(kept, entries)),
-                relative);
+        return whole(console, experiment, relative);
     }
 
     private Answer whole(Console console, Experiment experiment, Path relative) throws InterruptedException {

@@ -13,11 +13,14 @@ import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.file.ExperimentFile;
+import dev.earshot.experiments.latency.DelayFileRules;
+import dev.earshot.experiments.run.Origin;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -44,22 +47,55 @@ final class ExperimentLoader {
     }
 
     static Experiment read(Console console, ClassPathOption classPath, List<SettingLine> entries) {
-        return read(console, classPath, entries, false);
+        return read(console, classPath, entries, DelayFileRules.NEW_STUDY);
     }
 
     /** The experiment of shards. Those from before 0.6.0 name no rules. */
     static Experiment stored(Console console, ClassPathOption classPath, List<SettingLine> entries) {
-        boolean former = entries.stream().noneMatch(entry -> entry.key().equals(Key.RULES.word()));
-        return read(console, classPath, LegacyDefaults.under(LegacyDefaults.ALL, entries), former);
+        return read(
+                console,
+                classPath,
+                LegacyDefaults.under(LegacyDefaults.ALL, entries),
+                names(entries, Key.RULES) ? DelayFileRules.STORED_STUDY : DelayFileRules.RELEASE_0_5);
+    }
+
+    /** The experiment to run into a folder. A study that is there keeps the defaults and delays that it was made with. */
+    static Experiment continuing(Console console, ClassPathOption classPath, List<SettingLine> entries, Path folder) {
+        Path out = console.resolve(folder);
+        if (!Origin.hasStudy(out)) {
+            return read(console, classPath, entries);
+        }
+        List<Map.Entry<Key, String>> kept = LegacyDefaults.ALL.stream()
+                .filter(it -> !names(entries, it.getKey()) && Origin.has(out, it.getKey(), it.getValue()))
+                .toList();
+        Experiment experiment = read(
+                console,
+                classPath,
+                LegacyDefaults.under(kept, entries),
+                kept.contains(Map.entry(Key.RULES, Key.RULES.ifUnnamed()))
+                        ? DelayFileRules.RELEASE_0_5
+                        : DelayFileRules.STORED_STUDY);
+        for (Map.Entry<Key, String> former : kept) {
+            console.err()
+                    .println("note: the study in " + folder + " keeps "
+                            + former.getKey().word() + ": "
+                            + former.getValue() + ", with which it was made; another --out gets the default, "
+                            + former.getKey().byDefault());
+        }
+        return experiment;
+    }
+
+    private static boolean names(List<SettingLine> entries, Key key) {
+        return entries.stream().anyMatch(entry -> entry.key().equals(key.word()));
     }
 
     private static Experiment read(
-            Console console, ClassPathOption classPath, List<SettingLine> entries, boolean former) {
+            Console console, ClassPathOption classPath, List<SettingLine> entries, DelayFileRules rules) {
         ClassPath classes = classPath.get(console);
         Experiment experiment = Experiment.of(
                 entries,
                 (text, n) -> protocol(text, n, classes),
-                new Models(classes.loader(), console.directory(), former));
+                new Models(classes.loader(), console.directory(), rules));
         experiment
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(

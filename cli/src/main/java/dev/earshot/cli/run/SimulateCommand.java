@@ -20,7 +20,9 @@ import dev.earshot.cli.shard.ShardOption;
 import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.shard.ShardedSeries;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.experiments.stall.StallDiagnosis;
 import dev.earshot.experiments.worker.RemoteWorkers;
@@ -135,7 +137,17 @@ public final class SimulateCommand extends Question implements Shardable {
         return answer(
                 console,
                 algorithm,
-                SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous));
+                SettingOptions.setting(
+                        spec, console, protocol, algorithm, group.n, options.synchronous, delayFileRules()));
+    }
+
+    /** Shards from before 0.6.0 name no rules. */
+    private DelayFileRules delayFileRules() {
+        return sharding.merged()
+                .map(shards -> shards.study().facts().containsKey("--" + Key.RULES.word())
+                        ? DelayFileRules.STORED_STUDY
+                        : DelayFileRules.RELEASE_0_5)
+                .orElse(DelayFileRules.NEW_STUDY);
     }
 
     private <P extends RoundProcess<?, ?>> Answer answer(Console console, Protocol<P> algorithm, Setting setting)

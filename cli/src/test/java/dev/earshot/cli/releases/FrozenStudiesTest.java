@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -124,5 +125,54 @@ class FrozenStudiesTest {
 
         assertThat(resumed.exit()).as(resumed.out() + resumed.err()).isZero();
         assertHasRuns(frozen(release, "interrupted", "extended.csv"));
+    }
+
+    private CommandResult reopen(FrozenRelease release, String study, String delays) throws IOException {
+        release.copy("studies/" + study + "/begun", folder);
+        release.copy("studies/" + study + "/" + delays, folder);
+        return CommandResult.in(folder, "experiment", frozen(release, study, "experiment.yaml"), "--out=begun");
+    }
+
+    @Test
+    void a_study_whose_delay_file_has_several_metrics_opens_and_goes_on() throws IOException {
+        Path stored = frozen(FrozenRelease.SIXTH, "metrics", "begun/runs.csv");
+
+        CommandResult reopened = reopen(FrozenRelease.SIXTH, "metrics", "m.csv");
+
+        assertThat(reopened.exit()).as(reopened.err()).isZero();
+        assertThat(reopened.err()).contains("4 to 9 ms; read as before 0.6.0");
+        assertHasRuns(stored);
+
+        Path file = frozen(FrozenRelease.SIXTH, "metrics", "experiment.yaml");
+        assertThat(CommandResult.in(folder, "experiment", file, "--out=begun", "--set=repetitions=8")
+                        .out())
+                .contains("RESULT runs=8 ");
+        assertThat(CommandResult.in(folder, "experiment", file, "--out=begun", "--set=rules=0.5")
+                        .exit())
+                .isZero();
+        assertThat(CommandResult.in(folder, "experiment", file, "--out=new").err())
+                .contains("mixes the metrics");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_folder_with_delay_files_that_its_release_misread_goes_on_with_that_reading() throws IOException {
+        for (String file : List.of("mixed.csv", "pings.txt", "upper.csv", "units.csv")) {
+            FrozenRelease.SIXTH.copy("shards/misread/" + file, folder);
+        }
+        CommandResult.in(folder, "merge", FrozenRelease.SIXTH.file("shards/misread"), "--out=begun");
+
+        CommandResult reopened = CommandResult.in(
+                folder,
+                "experiment",
+                "--out=begun",
+                "--set=catch-up=swift",
+                "--set=protocol=LastVoting",
+                "--set=delay=measured(mixed.csv, ms),measured(pings.txt),matrix(upper.csv, ms),measured(units.csv, ms)",
+                "--set=timeout=5s",
+                "--set=repetitions=2");
+
+        assertThat(reopened.exit()).as(reopened.err()).isZero();
+        assertHasRuns(FrozenRelease.SIXTH.file("shards/misread/runs.csv"));
     }
 }

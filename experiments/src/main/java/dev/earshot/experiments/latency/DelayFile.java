@@ -59,12 +59,12 @@ public final class DelayFile {
 
     /** Checks the options and the limits, and reads no delay yet. */
     public static DelayFile open(String text, Path directory) {
-        return open(text, directory, false);
+        return open(text, directory, DelayFileRules.NEW_STUDY);
     }
 
-    /** Like {@link #open(String, Path)}; {@code former} reads the file as 0.5.0 did, even where that was wrong. */
-    public static DelayFile open(String text, Path directory, boolean former) {
-        DelayFileOptions options = DelayFileOptions.of(text, former);
+    /** Like {@link #open(String, Path)}, for these rules. */
+    public static DelayFile open(String text, Path directory, DelayFileRules rules) {
+        DelayFileOptions options = DelayFileOptions.of(text, rules);
         Path path = UserPaths.resolve(directory, options.file());
         if (!Files.exists(path)) {
             throw new IllegalArgumentException(

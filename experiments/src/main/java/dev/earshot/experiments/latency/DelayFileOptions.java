@@ -74,20 +74,24 @@ final class DelayFileOptions {
     /** Whether to repeat the misreadings of 0.5.0, on which its stored runs rest. */
     final boolean former;
 
-    private DelayFileOptions(String form, String file, boolean former) {
-        this.former = former;
+    /** Whether runs were made with this file already, so that it is too late to doubt it. */
+    final boolean stored;
+
+    private DelayFileOptions(String form, String file, DelayFileRules rules) {
+        this.former = rules == DelayFileRules.RELEASE_0_5;
+        this.stored = rules != DelayFileRules.NEW_STUDY;
         this.matrix = form.equals("matrix");
         this.trace = form.equals("trace");
         this.file = file;
     }
 
-    static DelayFileOptions of(String text, boolean former) {
+    static DelayFileOptions of(String text, DelayFileRules rules) {
         NamedValues call = NamedValues.of(text);
         Matcher quoted = QUOTED_FILE.matcher(
                 text.substring(text.indexOf('(') + 1, text.lastIndexOf(')')).strip());
         boolean isQuoted = quoted.matches();
         DelayFileOptions options = new DelayFileOptions(
-                call.name(), isQuoted ? quoted.group(2) : call.values().get(0), former);
+                call.name(), isQuoted ? quoted.group(2) : call.values().get(0), rules);
         List<String> rest = new ArrayList<>();
         if (!isQuoted) {
             rest.addAll(call.values().subList(1, call.values().size()));

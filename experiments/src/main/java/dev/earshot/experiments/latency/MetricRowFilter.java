@@ -38,7 +38,7 @@ final class MetricRowFilter {
 
     MetricRowFilter(ColumnLayout columns, int delays, DelayFileOptions options) {
         this.columns = columns;
-        this.wanted = options.former ? Optional.of("all") : options.metric();
+        this.wanted = options.stored ? Optional.of(options.metric().orElse("all")) : options.metric();
         this.delays = delays;
         this.units = IntStream.range(0, columns.width())
                 .filter(column -> !options.former

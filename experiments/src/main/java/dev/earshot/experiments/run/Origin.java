@@ -4,6 +4,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,6 +74,11 @@ public final class Origin {
         machine.put("system", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
         machine.put("cores", "" + Runtime.getRuntime().availableProcessors());
         return machine;
+    }
+
+    /** Whether the folder has a study. */
+    public static boolean hasStudy(Path folder) {
+        return Files.exists(folder.resolve(ResultFolder.IDENTITY));
     }
 
     /** Whether the folder has a study in which the key has just this value. */

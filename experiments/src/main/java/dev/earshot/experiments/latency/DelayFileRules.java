@@ -1,0 +1,11 @@
+package dev.earshot.experiments.latency;
+
+/** By which rules a delay file is read. A stored study must get the delays that its runs were made with. */
+public enum DelayFileRules {
+    /** For new runs: a file that may be something else than delays is refused. */
+    NEW_STUDY,
+    /** For stored runs: the same delays, but a file is not refused for a doubt that their release did not have. */
+    STORED_STUDY,
+    /** For runs of 0.5.0 or before, which also repeat that release's misreadings. */
+    RELEASE_0_5
+}
