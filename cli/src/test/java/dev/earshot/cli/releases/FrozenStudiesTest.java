@@ -175,4 +175,19 @@ class FrozenStudiesTest {
         assertThat(reopened.exit()).as(reopened.err()).isZero();
         assertHasRuns(FrozenRelease.SIXTH.file("shards/misread/runs.csv"));
     }
+
+    @Test
+    void a_study_keeps_a_delay_file_that_its_release_did_not_doubt() throws IOException {
+        CommandResult reopened = reopen(FrozenRelease.SEVENTH, "counts", "buckets.txt");
+
+        assertThat(reopened.exit()).as(reopened.err()).isZero();
+        assertHasRuns(frozen(FrozenRelease.SEVENTH, "counts", "begun/runs.csv"));
+        assertThat(CommandResult.in(
+                                folder,
+                                "experiment",
+                                frozen(FrozenRelease.SEVENTH, "counts", "experiment.yaml"),
+                                "--out=new")
+                        .err())
+                .contains("may be a histogram");
+    }
 }

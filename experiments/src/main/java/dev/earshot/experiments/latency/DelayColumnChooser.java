@@ -39,6 +39,9 @@ final class DelayColumnChooser {
             Pattern.compile("[0-9] ?(%|[mnuµμ]?s(ec)?\\b)|(?<![\\p{L}0-9.-])[0-9]+\\.[0-9]"
                     + "|([=<≤≥]|^>) ?\"?[0-9]|^[(\\[][0-9]+[KM]?(,|$)|^[0-9]+ ?(-|–|\\.\\.|to) ?[0-9]+:?$");
 
+    /** The counts of a histogram mostly differ by more than this factor, and delays seldom do. */
+    private static final int COUNT_SPREAD = 100;
+
     private final ColumnLayout columns;
 
     DelayColumnChooser(ColumnLayout columns) {
@@ -128,6 +131,24 @@ final class DelayColumnChooser {
                 column -> column != delays
                         && (isWeight(column) || isShareOfBins(column, delays))
                         && !columns.isIndex(column));
+    }
+
+    /**
+     * The bins of a histogram whose counts this column may be. They rise, and nothing calls them a counter or a clock.
+     * Between blanks any title looks like a header, so there a name does not outweigh the spread that counts have.
+     */
+    Optional<Integer> bins(int column) {
+        var values = Arrays.stream(columns.values(column)).summaryStatistics();
+        boolean mayBeTitle = columns.table().separator() == CellSeparator.BLANKS;
+        boolean isVouchedFor = (isDelay(column) || hasUnit(column))
+                && !(mayBeTitle && values.getMax() >= COUNT_SPREAD * values.getMin());
+        if (isVouchedFor || columns.body().size() <= 2 || hasFractions(column) || hasUnitsInCells(column)) {
+            return Optional.empty();
+        }
+        return columns.numeric().stream()
+                .filter(other -> other < column && rises(other) && !isUnixTime(other) && !namesClock(other))
+                .filter(other -> columns.name(other).equals("#") ? mayBeTitle : !isBookkeeping(other))
+                .findFirst();
     }
 
     /** Shares or counts of any name, beside delays that are in order as the bins of a histogram are. */
@@ -297,10 +318,13 @@ final class DelayColumnChooser {
     }
 
     private boolean hasUnit(int column) {
-        return DelayUnit.inColumnName(columns.name(column)).isPresent()
-                || columns.cells(column).stream()
-                        .anyMatch(cell ->
-                                CellNumberParser.isNumber(cell) && Character.isLetter(cell.charAt(cell.length() - 1)));
+        return DelayUnit.inColumnName(columns.name(column)).isPresent() || hasUnitsInCells(column);
+    }
+
+    private boolean hasUnitsInCells(int column) {
+        return columns.cells(column).stream()
+                .anyMatch(
+                        cell -> CellNumberParser.isNumber(cell) && Character.isLetter(cell.charAt(cell.length() - 1)));
     }
 
     /** Whether the values are those of a clock or a counter: huge, in even steps, or rising for long. */

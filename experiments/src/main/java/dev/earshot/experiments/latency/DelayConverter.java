@@ -105,6 +105,14 @@ final class DelayConverter {
         return suggestsRoundTrips && !halved ? "; if these are round trips, add the option 'round trip'" : "";
     }
 
+    /** What the summary says of so many samples that are zero, as many tools write a lost probe. */
+    static String remarkOnZeros(long zeros) {
+        return zeros == 0
+                ? ""
+                : "; " + LabelMatcher.count(zeros, "delay")
+                        + " of zero, perhaps of lost probes, which 'loss' can model";
+    }
+
     private static String millis(long nanos) {
         return BigDecimal.valueOf(nanos, 6)
                 .round(new MathContext(6))

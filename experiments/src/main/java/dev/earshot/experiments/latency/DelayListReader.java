@@ -26,6 +26,7 @@ final class DelayListReader {
     private final boolean isColumnGiven;
     private final MetricRowFilter metrics;
     private long missing;
+    private long zeros;
 
     private DelayListReader(ColumnLayout columns, int column, DelayFileOptions options) {
         this.columns = columns;
@@ -87,6 +88,11 @@ final class DelayListReader {
                         + columns.label(found) + "', or 'column " + columns.label(column)
                         + "' to take all rows as equally likely");
             });
+            choice.bins(column).filter(bins -> !options.stored).ifPresent(bins -> {
+                throw new IllegalArgumentException(options.file() + " may be a histogram; add the options 'column "
+                        + (bins + 1) + ", weights " + (column + 1) + "', or 'column " + (column + 1)
+                        + "' if that column has delays and no counts");
+            });
         }
         DelayListReader reader = new DelayListReader(columns, column, options);
         return weights.map(reader::weighted).orElseGet(reader::uniform);
@@ -99,6 +105,7 @@ final class DelayListReader {
         forEachDelay(row -> {
             long nanos = nanos(row);
             samples.add(nanos);
+            zeros += nanos == 0 ? 1 : 0;
             footer.add(row, nanos);
         });
         if (!isColumnGiven) {
@@ -211,6 +218,6 @@ final class DelayListReader {
                 + ", "
                 + scale.summary()
                 + (missing == 0 ? "" : "; " + LabelMatcher.count(missing, "row") + " without a value left out")
-                + metrics.remark() + scale.hint();
+                + DelayConverter.remarkOnZeros(zeros) + metrics.remark() + scale.hint();
     }
 }

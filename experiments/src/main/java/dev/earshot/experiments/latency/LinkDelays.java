@@ -57,7 +57,13 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                 .filter(link -> !link.get(0).equals(link.get(1)))
                 .map(link -> name(link.get(0)) + " to " + name(link.get(1)))
                 .toList();
+        long zerosAmongOthers = samples.values().stream()
+                .filter(link -> LongStream.of(link).anyMatch(nanos -> nanos > 0))
+                .mapToLong(
+                        link -> LongStream.of(link).filter(nanos -> nanos == 0).count())
+                .sum();
         return (most > 1 ? "; each link draws from its samples, up to " + most : "")
+                + DelayConverter.remarkOnZeros(zerosAmongOthers)
                 + (zero.isEmpty() ? "" : "; the delay is zero, perhaps unmeasured, from " + LabelMatcher.list(zero));
     }
 

@@ -49,6 +49,10 @@ class GuessesTest {
             host,rtt¶a,7¶b,9¶c,8¶合計,24                      :: looks like the total
             host,rtt¶h1,7¶h2,9¶h3,9¶Promedio,8.33             :: looks like the total or mean
             7¶9¶8¶¶24¶8                                       :: d:5: '24' looks like the total
+            `# Histogram¶00 0¶01 412¶02 9120¶03 31`           :: 'column 1, weights 2'
+            `# latencies¶1 3¶2 412¶3 9120¶4 31`               :: 'column 1, weights 2'
+            Test results¶10 70¶20 95¶30 25¶40 12              :: 'column 1, weights 2'
+            level,hits¶1,70¶2,95¶3,25¶4,12                    :: 'column 1, weights 2'
             1ms,70¶2ms,25¶4ms,5                               :: 'weights 2'
             requests 900¶errors 3¶latency 7                   :: 'column NAME'
             1: gw 1ms¶2: core 9ms¶3: far 70ms                 :: 'column NAME'
@@ -89,6 +93,9 @@ class GuessesTest {
             0¶5¶10                                            :: ms :: 0 5 10
             Second run, every 5 s¶rtt¶7¶9                     :: ms :: 7 9
             Probes in second rack¶rtt¶7¶9                     :: ms :: 7 9
+            `# rtt¶1 7¶2 9¶3 8`                               :: ms :: 7 8 9
+            seq,value¶1,7¶2,9¶3,8                             :: ms :: 7 8 9
+            `# Histogram¶00 0¶01 412¶02 912¶03 0`             :: ms, column 1, weights 2 :: 1 2
             7¶9¶8¶24                                          :: ms, column 1 :: 7 8 9 24
             500, 71, 1¶1003, 75, 1¶500, 69, 1                 :: ms, column 2 :: 69 71 75
             percentile,ms¶p5,2¶p20,3¶p50,7                    :: ms :: 2 3 7
@@ -128,6 +135,16 @@ class GuessesTest {
     void a_square_list_of_links_is_not_taken_for_a_matrix(String text) {
         assertThatThrownBy(() -> SavedDelayFile.matrix(folder, text, "ms", 3))
                 .hasMessageContaining("may have a row for each link");
+    }
+
+    @Test
+    void zeros_among_samples_are_counted() {
+        assertThat(SavedDelayFile.list(folder, "rtt_ms,loss¶10.2,false¶0,true¶11.0,false¶0,true", "one way")
+                        .summary())
+                .endsWith("0 to 11 ms; 2 delays of zero, perhaps of lost probes, which 'loss' can model");
+        assertThat(SavedDelayFile.matrix(folder, "from,to,ms¶a,b,7¶b,a,2¶a,b,0", "", 2)
+                        .summary())
+                .contains("; 1 delay of zero");
     }
 
     @Test
