@@ -153,7 +153,13 @@ public enum Key {
             RuleSet.DEFAULT.row(),
             "those of a release, 0.5, 0.6 or 0.7, or plain for rounds without help; single rules are switched as in 0.6 - fallback or plain + telling"),
     /** For how long instances are proposed. */
-    DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s");
+    DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s"),
+    /** Which part of the instances is monitored. */
+    MONITOR(
+            "monitor",
+            "The share of the instances whose claims and predicates are checked",
+            "all",
+            "all, or a share above 0 such as 10%");
 
     /** Keys whose values may name a class or a file. */
     static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS, SYNCHRONISER);
@@ -235,7 +241,7 @@ public enum Key {
 
     /** Whether the seeds of a run depend on this value. */
     boolean isInSeed(String value) {
-        if (this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
+        if (this == MONITOR || this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
             return false;
         }
         return !LATER_ADDED.contains(this) || !value.equals(byDefault);

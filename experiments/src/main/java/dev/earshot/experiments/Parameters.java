@@ -286,7 +286,8 @@ public record Parameters(
             boolean paired = RunDesign.SHARED.equals(
                     read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
             boolean former = rules.row().equals(RuleSet.RELEASE_0_5.row());
-            RunDesign whole = new RunDesign(0, 0, paired, duration, former);
+            double monitored = Objects.requireNonNullElse(read(Key.MONITOR, Reading::share), 1.0);
+            RunDesign whole = new RunDesign(0, 0, paired, duration, former, monitored);
             RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
@@ -321,6 +322,7 @@ public record Parameters(
                     deployed
                             ? "the engine processes always has journals, whose syncs take the time of its disk"
                             : "the engine akka has no journals");
+            requireUnused(Key.MONITOR, "runs in real time are monitored whole");
             if (deployed) {
                 requireUnused(Key.SUSPECT_AFTER, "the engine processes always suspects by its heartbeats");
             }
@@ -416,6 +418,14 @@ public record Parameters(
                 return text;
             }
             throw new UnknownFormException(text);
+        }
+
+        private static double share(String text) {
+            double share = text.equals("all") ? 1 : FaultNotation.probability(text);
+            if (share == 0) {
+                throw new IllegalArgumentException("no claim would be checked");
+            }
+            return share;
         }
 
         private static int instances(String text) {

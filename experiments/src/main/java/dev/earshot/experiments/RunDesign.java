@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param paired whether settings share their random numbers
  * @param duration for how many nanoseconds instances are proposed; 0 if their number is given
  * @param former whether runs are made and measured as in release 0.5.0
+ * @param monitored the probability with which an instance is monitored
  */
 @NullMarked
-public record RunDesign(int warmInstances, long warmNanos, boolean paired, long duration, boolean former) {
+public record RunDesign(
+        int warmInstances, long warmNanos, boolean paired, long duration, boolean former, double monitored) {
     /** The value of {@link Key#RANDOM_NUMBERS} that pairs runs. */
     public static final String SHARED = "shared";
 
-    static final RunDesign PLAIN = new RunDesign(0, 0, false, 0, false);
+    static final RunDesign PLAIN = new RunDesign(0, 0, false, 0, false, 1);
 
     /** Reads a warm-up. The instances and the limit are null if they are wrong themselves. */
     RunDesign withWarmUp(String warmUp, @Nullable Integer instances, @Nullable Duration limit) {
@@ -31,7 +33,7 @@ public record RunDesign(int warmInstances, long warmNanos, boolean paired, long 
             if (instances != null && count >= instances) {
                 throw new IllegalArgumentException("that leaves nothing to measure, since instances is " + instances);
             }
-            return new RunDesign(count, 0, paired, duration, former);
+            return new RunDesign(count, 0, paired, duration, former, monitored);
         }
         Duration time = NamedValues.plain(warmUp);
         if (duration > 0 && time.toNanos() >= duration) {
@@ -40,7 +42,7 @@ public record RunDesign(int warmInstances, long warmNanos, boolean paired, long 
         if (limit != null && time.compareTo(limit) >= 0) {
             throw new IllegalArgumentException("that leaves nothing to measure before the limit");
         }
-        return new RunDesign(0, time.toNanos(), paired, duration, former);
+        return new RunDesign(0, time.toNanos(), paired, duration, former, monitored);
     }
 
     /** Whether the instance with this number, counted from 1, and this time of proposal belongs to the warm-up. */

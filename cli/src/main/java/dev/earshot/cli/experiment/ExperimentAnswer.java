@@ -200,6 +200,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + Stream.concat(summary.notes().stream(), summary.toldResults().stream())
                         .map(note -> "  " + note + "\n")
                         .collect(Collectors.joining())
+                + summary.monitoring().map(note -> "  " + note + "\n").orElse("")
                 + coldNote()
                 + undecidedNote() + origins() + "  report:  "
                 + folder.resolve("report.html")

@@ -21,7 +21,15 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The keys of experiments that say how one instance runs, as options of a command. */
 public final class SettingOptions {
     private static final EnumSet<Key> ELSEWHERE = EnumSet.of(
-            Key.PROTOCOL, Key.N, Key.INPUTS, Key.LOAD, Key.INSTANCES, Key.DURATION, Key.SYNCHRONY, Key.ENGINE);
+            Key.PROTOCOL,
+            Key.N,
+            Key.INPUTS,
+            Key.LOAD,
+            Key.INSTANCES,
+            Key.DURATION,
+            Key.SYNCHRONY,
+            Key.ENGINE,
+            Key.MONITOR);
 
     /** Where a command has another default than experiments: on Akka messages take the time that they take. */
     private static final Map<String, Map<Key, String>> DEFAULTS =

@@ -102,8 +102,10 @@ final class ReportPage {
                             + " did not come to them; their latencies have a part that is loading and compiling code.",
                     "muted");
         }
+        summary.monitoring().ifPresent(note -> paragraph(note, "muted"));
         paragraph(
-                "Safety claims were monitored at the lock-step cuts of every simulated run"
+                "Safety claims were monitored at the lock-step cuts of "
+                        + (summary.monitoring().isEmpty() ? "every simulated run" : "those instances")
                         + (broken == 0 ? "; none was false. " : ". ")
                         + "Reachable claims were not checked, and termination only where its good rounds occurred. "
                         + "A latency lasts from the proposal of an instance until the last process that is up has a result;"

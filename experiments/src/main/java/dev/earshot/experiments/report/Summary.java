@@ -1,6 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.ResultOrigins;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
@@ -272,5 +273,16 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
 
     private static Double finite(double value) {
         return Double.isInfinite(value) ? null : (Double) value;
+    }
+
+    /** How many instances were monitored; empty if all settings monitor all. */
+    public Optional<String> monitoring() {
+        List<String> shares = experiment().axes().get(Key.MONITOR);
+        return settings().stream()
+                        .allMatch(it -> it.setting().parameters().design().monitored() == 1)
+                ? Optional.empty()
+                : Optional.of("monitored: " + sum(Metric.WATCHED) + " of " + sum(Metric.PROPOSED)
+                        + " instances (monitor: " + String.join(", ", shares)
+                        + "); no claim or predicate was checked in the others");
     }
 }

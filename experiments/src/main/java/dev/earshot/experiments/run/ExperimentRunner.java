@@ -351,6 +351,8 @@ public final class ExperimentRunner {
     private static <P extends RoundProcess<?, ?>> Optional<BrokenRun> broken(
             Setting setting, long seed, Protocol<P> protocol) {
         SimulatedRun<P> again = new SimulatedRun<>(protocol, setting.parameters(), seed, null);
+        // code may have thrown in an instance that was not monitored
+        again.monitorAll();
         again.run();
         return again.broken();
     }

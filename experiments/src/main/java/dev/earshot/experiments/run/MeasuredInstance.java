@@ -21,7 +21,9 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     final RoundCounts<P> counts;
 
     private final Simulation<P> simulation;
+    /** Null if the instance is not monitored. */
     private final CutWatch<P> watch;
+
     private final RunObserver<P> observer;
     private int missing;
     private ResultOrigins origins = ResultOrigins.NONE;
@@ -37,15 +39,20 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
      * @param also observes it, too; null for nobody
      */
     MeasuredInstance(
-            long number, Protocol<P> protocol, List<Object> inputs, Simulation<P> simulation, RunObserver<P> also) {
+            long number,
+            Protocol<P> protocol,
+            List<Object> inputs,
+            Simulation<P> simulation,
+            RunObserver<P> also,
+            boolean monitored) {
         this.number = number;
         this.inputs = inputs;
         this.simulation = simulation;
         this.proposed = simulation.now();
         this.missing = inputs.size();
         this.counts = new RoundCounts<>(inputs.size());
-        this.watch = CutWatch.asking(protocol, inputs);
-        RunObserver<P> watched = RunObserver.both(counts, watch);
+        this.watch = monitored ? CutWatch.asking(protocol, inputs) : null;
+        RunObserver<P> watched = monitored ? RunObserver.both(counts, watch) : counts;
         this.observer = also == null ? watched : RunObserver.both(watched, also);
     }
 
@@ -105,21 +112,28 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         return Optional.ofNullable(failure);
     }
 
+    /** Empty if the instance is not monitored, even if its code threw. */
     Optional<BrokenRun> broken() {
-        return watch.broken().or(() -> failure().map(thrown -> watch.undefined(Pid.of(failed), thrown)));
+        return watch == null
+                ? Optional.empty()
+                : watch.broken().or(() -> failure().map(thrown -> watch.undefined(Pid.of(failed), thrown)));
     }
 
     /** Tells the totals what came of it, at the end of the run. */
     void addTo(RunTotals totals, long change) {
-        watch.finish();
         if (isOver() && origins.computed() + origins.told() > 0 && failure == null) {
             totals.decided(number, proposed, first, last, counts.executed(lastProcess), change);
         } else {
             totals.undecided(number, proposed, first, change);
         }
         totals.results(origins);
-        totals.looked(counts, watch.facts());
-        if (broken().isPresent()) {
+        if (watch == null) {
+            totals.counted(counts);
+        } else {
+            watch.finish();
+            totals.looked(counts, watch.facts());
+        }
+        if (failure != null || broken().isPresent()) {
             totals.broken();
         }
     }

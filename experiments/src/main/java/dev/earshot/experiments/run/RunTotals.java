@@ -152,9 +152,14 @@ final class RunTotals {
         origins = origins.plus(ofInstance);
     }
 
-    /** What an instance did, and what its rounds were like. */
-    void looked(RoundCounts<?> counts, RunFacts facts) {
+    /** What an instance did. */
+    void counted(RoundCounts<?> counts) {
         counts.addTo(sums);
+    }
+
+    /** What a monitored instance did, and what its rounds were like. */
+    void looked(RoundCounts<?> counts, RunFacts facts) {
+        counted(counts);
         for (RoundFacts round : facts.rounds()) {
             sums[Metric.ROUNDS_SEEN.ordinal()]++;
             sums[Metric.KERNEL.ordinal()] += round.kernel().size();

@@ -35,6 +35,10 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final Parameters parameters;
     private final SplittableRandom random;
+    /** Chooses the monitored instances. It is apart from all that the run draws, which is thus the same for any share. */
+    private final SplittableRandom monitoring;
+
+    private double monitored;
     private final Watcher<P> watcher;
     private final Simulation<P> simulation;
     private final List<MeasuredInstance<P>> open = new ArrayList<>();
@@ -58,6 +62,8 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.totals = new RunTotals(parameters);
         this.watcher = watcher;
         this.random = new SplittableRandom(seed);
+        this.monitoring = new SplittableRandom(Long.reverse(seed) + 1);
+        this.monitored = parameters.design().monitored();
         this.limit = parameters.limit().toNanos();
         Parameters.Drawn drawn = parameters.draw(seed);
         this.change = drawn.change();
@@ -101,6 +107,11 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     /** The first claim that was false, and how that came about. */
     Optional<BrokenRun> broken() {
         return Optional.ofNullable(broken);
+    }
+
+    /** Monitors every instance, whatever the setting's share is. */
+    void monitorAll() {
+        monitored = 1;
     }
 
     void rowsTo(Consumer<String> taker) {
@@ -161,7 +172,8 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
                 protocol,
                 ProposedInputs.of(protocol, parameters.n(), parameters.inputs(), random),
                 simulation,
-                watcher == null ? null : watcher.observer(number));
+                watcher == null ? null : watcher.observer(number),
+                monitoring.nextDouble() < monitored);
         open.add(instance);
         simulation.start(number, instance.inputs, instance);
     }
