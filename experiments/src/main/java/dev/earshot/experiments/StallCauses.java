@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.QuantityNormaliser;
 import java.util.List;
@@ -19,12 +20,25 @@ import org.jspecify.annotations.NullMarked;
  * @param outage how long a random pause or partition lasts, in nanoseconds; no timeout shortens it
  * @param byJitter whether varying delays are a cause too: a matrix may hold samples with a long tail, and a round that
  *     is not swift closes when a message overtakes another
+ * @param lasting how long the longest random fault lasts, in nanoseconds; infinite if it may last for the rest of a run
+ * @param burst how many messages of a link the longest kind of burst loses, on average
+ * @param openLoop whether instances arrive whatever becomes of the earlier ones
  */
 @NullMarked
-public record StallCauses(List<String> causes, long timeout, long limit, long outage, boolean byJitter) {
+public record StallCauses(
+        List<String> causes,
+        long timeout,
+        long limit,
+        long outage,
+        boolean byJitter,
+        double lasting,
+        double burst,
+        boolean openLoop) {
     private static final Pattern TIME = Pattern.compile("(?<![\\w.])[0-9]*\\.?[0-9]+(ns|us|ms|s|m)\\b");
     private static final Pattern LONG_TAIL = Pattern.compile("log-normal|pareto|measured|trace|sigma|class:");
     private static final Pattern RANDOM = Pattern.compile("random\\([^)]*\\)");
+    private static final Pattern BURSTS = Pattern.compile("(bursts|gilbert-elliott)\\([^)]*\\)");
+    private static final Pattern RANDOM_START = Pattern.compile("start[\\s=:]+random");
 
     /** Of the setting with these values. */
     public static StallCauses of(Function<Key, String> values) {
@@ -32,6 +46,8 @@ public record StallCauses(List<String> causes, long timeout, long limit, long ou
                 .toNanos();
         Matcher time = TIME.matcher(values.apply(Key.TIMEOUT));
         boolean changesAtRandom = values.apply(Key.CHANGE_AT).contains("uniform");
+        long outage = longestRandom(values.apply(Key.PAUSE) + values.apply(Key.PARTITION));
+        String delays = values.apply(Key.DELAY) + values.apply(Key.LATER_DELAY);
         return new StallCauses(
                 Stream.of(Key.values())
                         .filter(key -> isCause(key, values.apply(key)) || (key == Key.LATER_DELAY && changesAtRandom))
@@ -39,14 +55,57 @@ public record StallCauses(List<String> causes, long timeout, long limit, long ou
                         .toList(),
                 time.find() ? NamedValues.span(time.group()).toNanos() : limit,
                 limit,
-                RANDOM.matcher(values.apply(Key.PAUSE) + values.apply(Key.PARTITION))
+                outage,
+                delays.contains("matrix") || !values.apply(Key.CATCH_UP).equals(Key.CATCH_UP.byDefault()),
+                changesAtRandom || RANDOM_START.matcher(delays).find()
+                        ? Double.POSITIVE_INFINITY
+                        : (double) Math.max(outage, longestRandom(values.apply(Key.CRASH))),
+                BURSTS.matcher(values.apply(Key.LOSS) + values.apply(Key.LATER_LOSS))
                         .results()
-                        .mapToLong(fault ->
-                                NamedValues.of(fault.group()).span(1, "lasting").toNanos())
+                        .mapToDouble(loss -> QuantityNormaliser.parse(loss.group(), StallCauses::burstLength))
                         .max()
                         .orElse(0),
-                (values.apply(Key.DELAY) + values.apply(Key.LATER_DELAY)).contains("matrix")
-                        || !values.apply(Key.CATCH_UP).equals(Key.CATCH_UP.byDefault()));
+                values.apply(Key.LOAD).contains("rate"));
+    }
+
+    private static long longestRandom(String faults) {
+        return RANDOM.matcher(faults)
+                .results()
+                .mapToLong(fault ->
+                        NamedValues.of(fault.group()).span(1, "lasting").toNanos())
+                .max()
+                .orElse(0);
+    }
+
+    private static double burstLength(String loss) {
+        NamedValues call = NamedValues.of(loss);
+        return call.is("bursts", 2) ? call.number(1, "length") : 1 / call.number(1, "to-good");
+    }
+
+    /** What one event could add to the latency of one instance, in nanoseconds, if rounds get this timeout. */
+    public double costToOneInstance(double given) {
+        return Math.min((double) limit, Math.max(given, (double) outage));
+    }
+
+    /**
+     * What one event could add to the sum of a run's latencies, in nanoseconds. A fault that lasts costs each instance
+     * that it meets a timeout, up to all of the run. A closed loop slows down meanwhile, so it meets fewer.
+     *
+     * @param given the timeout that rounds get
+     * @param latencies of the run's instances
+     * @param nanos the time in which the run had them
+     */
+    public double costToOneRun(double given, LatencyHistogram latencies, double nanos) {
+        double one = costToOneInstance(given);
+        if ((lasting == 0 && burst == 0) || latencies.sum() == 0 || !(nanos > 0)) {
+            return one;
+        }
+        double count = (double) latencies.count();
+        // Little's law
+        double open = Math.max(1, latencies.sum() / nanos);
+        double later = openLoop ? lasting * count / nanos : lasting * open / Math.max(given, latencies.sum() / count);
+        double met = Math.min(count, Math.max(burst, lasting == 0 ? 1 : open + later));
+        return openLoop ? met * one : Math.max(met * Math.min((double) limit, given), Math.min(met, open) * one);
     }
 
     private static boolean isCause(Key key, String value) {

@@ -308,9 +308,9 @@ public final class ExperimentRunner {
                     .mapToDouble(run -> run.measured().get(Metric.LATENCY))
                     .toArray());
         }
-        // shards of 0.5.0 were stopped without regard to unseen timeouts
-        boolean former = runs.stream().anyMatch(run -> run.measured().layout() < 3);
-        return (former ? all.pool(0) : all.pool()).filter(rule::holds).isPresent();
+        // stored shards were stopped by the rule of their release
+        int layout = runs.stream().mapToInt(run -> run.measured().layout()).reduce(Rows.LAYOUT, Math::min);
+        return all.pool(layout).filter(rule::holds).isPresent();
     }
 
     private Run run(Setting setting, int repetition) throws InterruptedException {

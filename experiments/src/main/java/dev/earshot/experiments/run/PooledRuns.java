@@ -24,7 +24,10 @@ public final class PooledRuns {
     private boolean lacksHistograms;
     private boolean mayStall;
     private int timedOut;
-    private double timeouts;
+    /** What an event that no run had could cost an instance, and a run; each is summed over the runs. */
+    private double costsToInstances;
+
+    private double costsToRuns;
 
     /** Of no runs. */
     public PooledRuns() {}
@@ -43,7 +46,10 @@ public final class PooledRuns {
         long limit = stalls.limit();
         double timeout = measured.get(Metric.TIMEOUT_MEAN);
         timeout = Double.isNaN(timeout) ? stalls.timeout() : timeout;
-        timeouts += Math.min((double) limit, Math.max(timeout, (double) stalls.outage()));
+        costsToInstances += stalls.costToOneInstance(timeout);
+        costsToRuns += measured.histogram().isPresent()
+                ? stalls.costToOneRun(timeout, measured.histogram().get(), measured.get(Metric.MEASURED))
+                : stalls.costToOneInstance(timeout);
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
@@ -78,11 +84,16 @@ public final class PooledRuns {
 
     /** The latencies; empty if histograms are lacking, or the warm-up took all instances. */
     public Optional<PooledLatencies> pool() {
-        boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
-        return pool(byChance ? timeouts / parts.size() : 0);
+        return pool(Rows.LAYOUT);
     }
 
-    Optional<PooledLatencies> pool(double stall) {
+    /**
+     * The latencies with the allowance of the release that wrote this layout. 0.5.0 made none, and 0.6.0 let an event hit
+     * only one instance.
+     */
+    Optional<PooledLatencies> pool(int layout) {
+        boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
+        double stall = !byChance || layout < 3 ? 0 : (layout == 3 ? costsToInstances : costsToRuns) / parts.size();
         return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
     }
 

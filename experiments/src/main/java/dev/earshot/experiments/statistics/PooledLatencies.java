@@ -33,7 +33,7 @@ public final class PooledLatencies {
         return of(runs, 0);
     }
 
-    /** Pools runs in which a rare event may delay an instance by {@code stall} nanoseconds; empty without instances. */
+    /** Pools runs in which a rare event may add {@code stall} nanoseconds to the latencies; empty without instances. */
     public static Optional<PooledLatencies> of(List<RunLatencies> runs, double stall) {
         return Optional.of(new PooledLatencies(runs, stall)).filter(pool -> pool.all.count() > 0);
     }
@@ -111,8 +111,8 @@ public final class PooledLatencies {
     }
 
     /**
-     * The fraction that stalls could add to the mean without having shown in the sample. An event that none of n instances
-     * had can still have the probability ln(1 / risk) / n, which is the "rule of three" at a risk of 5 %.
+     * The fraction that stalls could add to the mean without having shown in the sample. An event that a sample did not
+     * have can still be expected ln(1 / risk) times in one of its size, which is the "rule of three" at a risk of 5 %.
      */
     public double unseen(double risk) {
         return all.undecided() > 0

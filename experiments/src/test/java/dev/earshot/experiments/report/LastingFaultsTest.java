@@ -1,0 +1,109 @@
+package dev.earshot.experiments.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Toys;
+import dev.earshot.experiments.run.ExperimentRunner;
+import dev.earshot.experiments.run.Rows;
+import dev.earshot.experiments.statistics.CostRatio;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares a short timeout with a long one where a fault is rare. */
+class LastingFaultsTest {
+    private static final double TOLERANCE = 0.05;
+    private static final int POPULATION = 300;
+
+    @TempDir
+    Path folder;
+
+    private Path study(String faults, String timeout, int runs) throws InterruptedException {
+        Path out = folder.resolve(timeout);
+        String text = "protocol: ToyLastVoting\ninstances: 20\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: "
+                + runs + "\ntimeout: " + timeout + "\n" + faults.replace("; ", "\n") + "\n";
+        ExperimentRunner.run(Toys.read(text), out, 1, (done, all, earlier) -> {});
+        return out;
+    }
+
+    private static Comparison compare(Path first, Path second) {
+        return Comparison.of(first, second, Set.of(Key.TIMEOUT));
+    }
+
+    @Test
+    void a_crash_that_no_run_had_could_have_slowed_a_whole_run() throws InterruptedException {
+        String crashes = "crash: random(every 1000s, lasting 10s)";
+
+        Comparison comparison = compare(study(crashes, "20ms", 20), study(crashes, "50ms", 20));
+
+        CostRatio mean = comparison.ratios(comparison.settings().get(0)).get(Criterion.MEAN);
+        assertThat(mean.estimate()).isEqualTo(1);
+        // 3.7 runs of 20, each of whose instances waits 50 ms on top of its 20
+        assertThat(mean.high()).isBetween(1.45, 1.47);
+        assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
+    }
+
+    /** The truth is what all runs of a population say, and each comparison has a random sample of them. */
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "crash: random(every 15s, lasting 10s)",
+                "crash: random(every 15s, lasting 10s); load: rate(50/s)",
+                "pause: random(every 15s, lasting 1s)",
+                "partition: random(every 10s, lasting 1s)",
+                "change-at: uniform(0ms, 10s); later-loss: 0.2",
+                "loss: bursts(0.01, length 200)",
+                "loss: gilbert-elliott(to-bad 0.0001, to-good 0.01, good 0, bad 0.8)",
+                "loss: 0.002",
+                "delay: pareto(scale 3ms, shape 2)",
+                "bandwidth: link(150/s, queue 3); load: rate(20/s)",
+                "adversary: coordinator(cut, phases 1)",
+                "compute: 1ms; clocks: drift(0.1); start: spread(10ms)"
+            })
+    void at_most_one_in_twenty_confident_answers_is_wrong(String faults) throws Exception {
+        List<Path> studies = List.of(study(faults, "20ms", POPULATION), study(faults, "200ms", POPULATION));
+        Random random = new Random(1);
+        int confident = 0;
+        int wrong = 0;
+        for (List<Path> pair : List.of(studies, List.of(studies.get(1), studies.get(0)))) {
+            Comparison whole = compare(pair.get(0), pair.get(1));
+            Map<Criterion, CostRatio> truth = whole.ratios(whole.settings().get(0));
+            boolean isMeanWorse = truth.get(Criterion.MEAN).estimate() > 1 + TOLERANCE;
+            boolean isAnyWorse = truth.values().stream().anyMatch(ratio -> ratio.estimate() > 1 + TOLERANCE);
+            for (int trial = 0; trial < 30; trial++) {
+                long seed = random.nextLong();
+                int runs = trial % 3 == 0 ? 60 : 20;
+                Comparison some = compare(sample(pair.get(0), runs, seed), sample(pair.get(1), runs, seed));
+                boolean worse = !some.regressions(TOLERANCE).isEmpty();
+                if (worse || some.undecided(TOLERANCE).isEmpty()) {
+                    confident++;
+                    wrong += (worse ? !isAnyWorse : isMeanWorse) ? 1 : 0;
+                }
+            }
+        }
+
+        System.out.println(faults + ": " + wrong + " of " + confident + " confident answers are wrong, of 60");
+        assertThat(wrong).as("wrong among %d", confident).isLessThanOrEqualTo(confident / 20);
+    }
+
+    private static Path sample(Path study, int runs, long seed) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(study.resolve(Rows.FILE)));
+        Collections.shuffle(lines.subList(1, lines.size()), new Random(seed));
+        Path sample = Files.createDirectories(study.resolve("sample"));
+        Files.write(sample.resolve(Rows.FILE), lines.subList(0, runs + 1));
+        return sample;
+    }
+}
