@@ -30,6 +30,7 @@ final class DateBounds {
     /** The highs of the majority that last gave the bounds, in ascending order. One of these clocks was right. */
     private long[] witnesses = {};
 
+    private boolean isSettled;
     private long widenedAt;
     private long firstRound;
     private long version = -1;
@@ -42,6 +43,11 @@ final class DateBounds {
     /** Whether a majority was heard since the start or the last pause. Only then are there two bounds. */
     boolean exist() {
         return high != UNBOUNDED;
+    }
+
+    /** Whether a majority gave the bounds after the clocks had settled from the start or the last pause. */
+    boolean isSettled() {
+        return isSettled;
     }
 
     long earliest() {
@@ -91,6 +97,7 @@ final class DateBounds {
             Arrays.sort(highs, 0, count);
             confineTo(lows[count - majority], highs[majority - 1]);
             witnesses = Arrays.copyOf(highs, majority);
+            isSettled = !clocks.isSettling();
         }
     }
 

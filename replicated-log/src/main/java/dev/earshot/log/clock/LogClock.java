@@ -65,7 +65,7 @@ public final class LogClock {
     /** Reads the clocks, and says whether a batch can get a time. If they differ, more get a moment to be heard. */
     public boolean isKnown() {
         read();
-        return date.exist() && !(clocks.isSettling() && doubt(time(), date.latest()) > TOLERANCE);
+        return date.exist() && (date.isSettled() || doubt(time(), date.latest()) <= TOLERANCE);
     }
 
     private void read() {

@@ -53,6 +53,11 @@ class SlowRunTest {
     }
 
     @Test
+    void no_lock_is_prolonged_by_a_suspend_if_the_wait_for_the_clocks_ends_within_a_round() {
+        assertThat(new SlowRun(Schedule.of(971_520), null).run()).isLessThanOrEqualTo(1);
+    }
+
+    @Test
     @Tag("heavy")
     void the_worst_schedules_stay_within_the_bounds() {
         for (long seed = 0; seed < 2; seed++) {
