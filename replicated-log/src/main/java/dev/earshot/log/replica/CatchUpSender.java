@@ -4,13 +4,20 @@ import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.data.MembershipConfig;
 import dev.earshot.log.message.LogMessage;
 import dev.earshot.log.store.LogStore;
+import dev.earshot.log.transit.InFlightMessages;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Serves members that lag: with the slots that they miss, or with a snapshot if those are no longer kept. */
+/**
+ * Serves members that lag: with the slots that they miss, or with a snapshot if those are no longer kept.
+ *
+ * <p>A member repeats its request until the answer begins to arrive. The log has moved on by then, so a second answer would
+ * differ from the first, and yet carry its content again. A request is therefore ignored while an answer is under way.
+ */
 final class CatchUpSender {
     private static final class Transfer {
         final LogStore.Snapshot snapshot;
@@ -45,6 +52,9 @@ final class CatchUpSender {
 
     /** Answers a peer that has applied the slots up to this one. */
     void fetch(ReplicaPeer by, long after) {
+        if (isAnswered(by, after)) {
+            return;
+        }
         end(by);
         if (after < 0 && genesis != null && tail.first() == 1) {
             peers.send(by, new LogMessage.Genesis(genesis));
@@ -52,14 +62,33 @@ final class CatchUpSender {
             begin(by, Math.max(after + 1, tail.first() - 1));
             return;
         }
-        tail.after(after, decided -> peers.send(by, decided));
+        List<LogMessage.Decided> slots = new ArrayList<>();
+        tail.after(after, slots::add);
+        slots.forEach(decided -> peers.send(by, decided));
         peers.send(by, new LogMessage.Fetched());
+        if (!slots.isEmpty()) {
+            long weight = slots.stream().mapToLong(it -> it.value().weight()).sum();
+            noteAnswer(by, slots.get(slots.size() - 1).slot(), weight);
+        }
+    }
+
+    private boolean isAnswered(ReplicaPeer by, long after) {
+        return after < by.answeredThrough && by.contact.transit.awaitsAnswer(peers, by.answeredThrough);
+    }
+
+    private void noteAnswer(ReplicaPeer to, long through, long weight) {
+        if (weight >= InFlightMessages.LARGE) {
+            to.answeredThrough = through;
+            to.contact.transit.answered(peers, through, host.now());
+        }
     }
 
     void fetchPiece(ReplicaPeer by, long after, LogMessage.FetchPiece asked) {
         Transfer transfer = transfers.get(by);
         if (asked.offset() == 0) {
-            begin(by, asked.slot());
+            if (!isAnswered(by, after)) {
+                begin(by, asked.slot());
+            }
         } else if (transfer != null
                 && transfer.snapshot.slot() == asked.slot()
                 && asked.offset() > 0
@@ -100,6 +129,7 @@ final class CatchUpSender {
         try {
             byte[] bytes = snapshot.read(offset, (int) Math.min(LogLimits.PIECE, snapshot.size() - offset));
             peers.send(to, new LogMessage.Piece(snapshot.slot(), snapshot.size(), snapshot.checksum(), offset, bytes));
+            noteAnswer(to, snapshot.slot(), bytes.length);
         } catch (IOException e) {
             end(to);
             waiting.put(to, snapshots.slot);
@@ -117,7 +147,10 @@ final class CatchUpSender {
     /** Ends the transfers that nobody asks for, and says whether any is left. */
     boolean tick() {
         for (Map.Entry<ReplicaPeer, Transfer> each : List.copyOf(transfers.entrySet())) {
-            if (host.now() - each.getValue().usedAt > 2 * host.settings.timeout()) {
+            if (each.getKey().contact.transit.isSlow(host.now())) {
+                // the member cannot ask for the next piece before this one has arrived
+                each.getValue().usedAt = host.now();
+            } else if (host.now() - each.getValue().usedAt > 2 * host.settings.timeout()) {
                 end(each.getKey());
             }
         }

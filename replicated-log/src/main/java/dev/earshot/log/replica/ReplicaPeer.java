@@ -34,6 +34,9 @@ final class ReplicaPeer {
     /** The last slot in which its message came before the decision. */
     long helpedIn;
 
+    /** The slot to which the last large answer to its fetches brings it. */
+    long answeredThrough = UNKNOWN;
+
     /** While it lacks its seat: the last slot that the leader had applied at that time. */
     long goal = Long.MAX_VALUE;
 

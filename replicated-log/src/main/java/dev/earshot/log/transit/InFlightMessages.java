@@ -58,6 +58,18 @@ public final class InFlightMessages {
         return isNew;
     }
 
+    /** Notes a large answer to a fetch, which brings the member up to this slot. */
+    public void answered(Object log, long slot, long now) {
+        underWay.putIfAbsent(new Key(log, LogMessage.Fetched.class, slot, 0), new Sent(echoes, now));
+    }
+
+    /** Whether that answer is still under way. If so, an echo becomes due. */
+    public boolean awaitsAnswer(Object log, long slot) {
+        boolean isUnderWay = underWay.containsKey(new Key(log, LogMessage.Fetched.class, slot, 0));
+        wantsEcho |= isUnderWay;
+        return isUnderWay;
+    }
+
     private static Key key(Object log, LogMessage message) {
         if (message instanceof LogMessage.Submit submit) {
             return new Key(
