@@ -105,7 +105,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         return change(MembershipChange.Kind.REMOVE, name, "");
     }
 
-    /** Makes this voter the leader. It is refused if the voter is down, or is still behind after three timeouts. */
+    /** Makes this voter the leader. It is refused if the voter is down, or is still behind after two timeouts. */
     public CompletableFuture<Void> handOver(String name) {
         return change(MembershipChange.Kind.LEAD, name, "");
     }

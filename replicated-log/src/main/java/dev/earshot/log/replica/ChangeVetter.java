@@ -3,10 +3,13 @@ package dev.earshot.log.replica;
 import dev.earshot.log.data.ConfiguredMember;
 import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.data.MembershipChange;
+import dev.earshot.log.data.MembershipConfig;
 import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.message.LogMessage;
+import dev.earshot.log.session.SessionTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +24,19 @@ import org.jspecify.annotations.Nullable;
  * <p>After a change, the leader and a majority of the voters have to be <i>current</i>: they are up, and have applied
  * nearly all that the leader had when it met the change. A change that lacks only that is put off for a few timeouts,
  * while the requests of other sessions go on. Then it is withheld, with the reason.
+ *
+ * <p>All changes that wait are released together. One that stayed behind a transfer of the leadership would be put off
+ * again by the next leader.
  */
 final class ChangeVetter {
     /** A current member may lack so many bytes. */
     private static final int NEARLY = 1 << 14;
 
-    /** A sound member needs a sync and a round trip to say that it is current, and each may take a timeout. */
-    private static final int TIMEOUTS_TO_WAIT = 3;
+    /**
+     * A sound member needs a sync and a round trip to say that it is current, and each may take a timeout. A longer wait
+     * would exceed the bound on requests if it followed the loss of a leader.
+     */
+    private static final int TIMEOUTS_TO_WAIT = 2;
 
     private static final long NO_GOAL = -1;
 
@@ -46,6 +55,23 @@ final class ChangeVetter {
         }
     }
 
+    /** What the changes would do that this member has proposed, each with the last slot that can hold it. */
+    private static final class Outlook {
+        /** The voters that are removed or demoted. */
+        final Map<String, Long> leavers = new HashMap<>();
+
+        String leader = "";
+        long leaderThrough;
+
+        Outlook copy() {
+            Outlook copy = new Outlook();
+            copy.leavers.putAll(leavers);
+            copy.leader = leader;
+            copy.leaderThrough = leaderThrough;
+            return copy;
+        }
+    }
+
     private final ReplicaHost host;
     private final ReplicatedState state;
     private final ReplicaPeers peers;
@@ -53,16 +79,12 @@ final class ChangeVetter {
     private final LogTail tail;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-    /** The voters whose removal or demotion this member has proposed, each with the last slot that can hold it. */
-    private final Map<String, Long> leaving = new HashMap<>();
+    private final Outlook proposed = new Outlook();
 
-    /** That of the change which is released and not yet proposed. The next one waits, since it depends on it. */
-    private long releasedGoal = NO_GOAL;
+    /** Those of the changes that are released and not yet proposed. Later changes wait, since they depend on them. */
+    private final ArrayDeque<Long> releasedGoals = new ArrayDeque<>();
 
-    /**
-     * When all that wait stop waiting. A change with a later end could outlast a transfer of the leadership that stands
-     * before it, and be put off again by the next leader.
-     */
+    /** When all that wait stop waiting. */
     private long until;
 
     private long bytes;
@@ -101,18 +123,18 @@ final class ChangeVetter {
                 .anyMatch(it -> it.session() == chunk.session() && it.number() < chunk.number());
     }
 
-    /** Hands over the chunks that need not wait any longer, in order. */
+    /** Hands over all chunks in order, unless one is worth waiting for. */
     void release(Consumer<LogMessage.Submit> to) {
         if (waiting.getLast().goal == NO_GOAL) {
             setGoals();
         }
+        if (!releasedGoals.isEmpty() || (host.now() - until < 0 && mayImprove())) {
+            return;
+        }
         while (!waiting.isEmpty()) {
             Waiting first = waiting.getFirst();
             if (first.submit.chunk().kind() == RequestChunk.Kind.CHANGE) {
-                if (releasedGoal != NO_GOAL || (host.now() - until < 0 && mayImprove(first))) {
-                    return;
-                }
-                releasedGoal = first.goal;
+                releasedGoals.add(first.goal);
             }
             to.accept(remove());
         }
@@ -135,14 +157,26 @@ final class ChangeVetter {
         }
     }
 
-    private boolean mayImprove(Waiting change) {
-        return objections(change.submit.chunk(), change.goal, new HashMap<>(leaving)).values().stream()
-                .anyMatch(Objection::mayPass);
+    private boolean mayImprove() {
+        Outlook outlook = proposed.copy();
+        for (Waiting each : waiting) {
+            RequestChunk chunk = each.submit.chunk();
+            if (isNewChange(chunk)
+                    && objections(chunk, each.goal, outlook).values().stream().anyMatch(Objection::mayPass)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A session repeats its chunks to a new leader, which may apply the last leader's copy while they wait. */
+    private boolean isNewChange(RequestChunk chunk) {
+        return chunk.kind() == RequestChunk.Kind.CHANGE && state.sessions.judge(chunk) != SessionTable.Verdict.REPEATED;
     }
 
     /** Hands over all chunks, because this member does not lead. */
     void drain(Consumer<LogMessage.Submit> to) {
-        releasedGoal = NO_GOAL;
+        releasedGoals.clear();
         while (!waiting.isEmpty()) {
             to.accept(remove());
         }
@@ -159,21 +193,23 @@ final class ChangeVetter {
         if (chunk.kind() != RequestChunk.Kind.CHANGE) {
             return chunk;
         }
+        long goal = releasedGoals.removeFirst();
+        if (!isNewChange(chunk)) {
+            return chunk;
+        }
         byte[][] changes = chunk.commands().clone();
-        objections(chunk, releasedGoal, leaving).forEach((i, objection) -> {
+        objections(chunk, goal, proposed).forEach((i, objection) -> {
             String name = MembershipChange.of(changes[i]).name();
             changes[i] = new MembershipChange(MembershipChange.Kind.WITHHELD, name, objection.reason()).bytes();
         });
-        releasedGoal = NO_GOAL;
         return RequestChunk.of(
                 chunk.session(), chunk.born(), chunk.number(), chunk.acknowledged(), chunk.kind(), changes);
     }
 
-    /** The objections by the positions of their changes. The voters that leave without one are added to the map. */
-    private Map<Integer, Objection> objections(RequestChunk chunk, long goal, Map<String, Long> leavers) {
-        List<ConfiguredMember> voters =
-                new ArrayList<>(state.membership.latest().voters());
-        leavers.values().removeIf(last -> last <= state.slot);
+    /** The objections by the positions of their changes. The changes without one are added to the outlook. */
+    private Map<Integer, Objection> objections(RequestChunk chunk, long goal, Outlook outlook) {
+        List<ConfiguredMember> voters = new ArrayList<>(votersIn(outlook));
+        outlook.leavers.values().removeIf(last -> last <= state.slot);
         Map<Integer, Objection> objections = new HashMap<>();
         for (int i = 0; i < chunk.commands().length; i++) {
             MembershipChange change = MembershipChange.of(chunk.commands()[i]);
@@ -183,17 +219,40 @@ final class ChangeVetter {
             }
             boolean leaves =
                     change.kind() == MembershipChange.Kind.REMOVE || change.kind() == MembershipChange.Kind.LEARNER;
-            Objection objection = leaves
-                    ? toLeaving(seat, voters, goal, leavers)
-                    : change.kind() == MembershipChange.Kind.LEAD ? toLeading(seat, goal) : null;
+            boolean leads = change.kind() == MembershipChange.Kind.LEAD;
+            Objection objection =
+                    leaves ? toLeaving(seat, voters, goal, outlook.leavers) : leads ? toLeading(seat, goal) : null;
             if (objection != null) {
                 objections.put(i, objection);
-            } else if (leaves) {
-                voters.remove(seat);
-                leavers.put(seat.name(), state.slot + LogLimits.WINDOW);
+                continue;
             }
+            if (leaves) {
+                voters.remove(seat);
+                outlook.leavers.put(seat.name(), state.slot + LogLimits.WINDOW);
+            } else if (leads && !outlook.leavers.containsKey(seat.name())) {
+                Collections.rotate(voters, -voters.indexOf(seat));
+            }
+            outlook.leader = successor(voters, outlook.leavers).name();
+            outlook.leaderThrough = state.slot + LogLimits.WINDOW;
         }
         return objections;
+    }
+
+    /** The voters in turn, from the one that leads once the proposed changes are applied. */
+    private List<ConfiguredMember> votersIn(Outlook outlook) {
+        MembershipConfig config = state.membership.latest().config();
+        ConfiguredMember leader = config.seat(outlook.leader);
+        boolean leads =
+                outlook.leaderThrough > state.slot && leader != null && leader.role() == ConfiguredMember.Role.VOTER;
+        return (leads ? config.ledBy(outlook.leader) : config).voters();
+    }
+
+    /** The first in turn that keeps its vote. */
+    private static ConfiguredMember successor(List<ConfiguredMember> voters, Map<String, Long> leavers) {
+        return voters.stream()
+                .filter(it -> !leavers.containsKey(it.name()))
+                .findFirst()
+                .orElse(voters.get(0));
     }
 
     private @Nullable Objection toLeading(ConfiguredMember seat, long goal) {
@@ -225,7 +284,7 @@ final class ChangeVetter {
         if (!behind.isEmpty()) {
             return new Objection(stops + lag(behind.get(0)) + "; try again when it has caught up", true);
         }
-        ConfiguredMember next = others.get(0);
+        ConfiguredMember next = successor(others, leavers);
         return seat.equals(voters.get(0)) && election.isUp(next) && !isCurrent(next, goal)
                 ? new Objection(
                         stops + next.name() + " would lead next, and " + lag(next)

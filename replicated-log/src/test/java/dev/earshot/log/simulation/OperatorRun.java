@@ -1,6 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.data.ConfiguredMember;
+import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.data.MembershipChange;
 import dev.earshot.log.data.MembershipChange.Kind;
 import dev.earshot.log.data.RequestChunk;
@@ -53,7 +54,12 @@ final class OperatorRun {
     }
 
     private static Scenario scenario(SplittableRandom random) {
-        boolean isTrimmed = random.nextBoolean();
+        return scenario(random, random.nextBoolean() ? WRITES * WRITE_BYTES : 0);
+    }
+
+    /** With ballast in its snapshots, the log is trimmed. */
+    private static Scenario scenario(SplittableRandom random, int ballast) {
+        boolean isTrimmed = ballast > 0;
         return new Scenario(
                 false,
                 Scenario.Plot.SWARM,
@@ -68,7 +74,7 @@ final class OperatorRun {
                 Scenario.MILLI * (random.nextInt(3) == 0 ? 100 : 1),
                 Scenario.MILLI * (random.nextInt(3) == 0 ? 100 : 1),
                 0,
-                isTrimmed ? WRITES * WRITE_BYTES : 0);
+                ballast);
     }
 
     /** @throws Violation if a check fails */
@@ -78,6 +84,48 @@ final class OperatorRun {
         load.begin();
         scheduleCommands(laggard);
         finish(laggard);
+    }
+
+    /**
+     * Queues transfers to the laggard, which are put off, and between them changes of this kind that move the leadership.
+     *
+     * @throws Violation if a check fails
+     */
+    void runWithQueuedChanges(Kind moving) {
+        start();
+        Machine laggard = leaveBehind();
+        load.begin();
+        world.run(TIMEOUT);
+        for (int i = 0; i < 12; i++) {
+            Machine other = moving == Kind.LEAD ? world.anyOf(sound) : operator.leader();
+            command(world.anyOf(sound), false, i % 2 == 0 ? Kind.LEAD : moving, i % 2 == 0 ? laggard : other);
+            unanswered++;
+            world.run(TIMEOUT / 20);
+        }
+        finish(laggard);
+    }
+
+    /**
+     * Lets a member with a new disk fetch a snapshot of three pieces, each of which takes five timeouts.
+     *
+     * @throws Violation if it needs the time of a fourth piece
+     */
+    static void runWithLargeSnapshot(long seed) {
+        World world = new World(seed, random -> scenario(random, 3 * LogLimits.PIECE - WRITE_BYTES), null, null);
+        OperatorRun run = new OperatorRun(world);
+        run.start();
+        for (int i = 0; i < WRITES; i++) {
+            run.write(run.operator.leader());
+            world.run(TIMEOUT / 4);
+        }
+        Machine emptied = run.sound.get(run.sound.get(0).equals(run.operator.leader()) ? 1 : 0);
+        world.links.nanosPerByteTo[emptied.number] = 5 * TIMEOUT / LogLimits.PIECE;
+        emptied.replaceDisk();
+        emptied.start();
+        run.require(
+                world.runUntil(
+                        () -> emptied.member().replica(run.operator.ledger).applied() > 0, 19 * TIMEOUT),
+                "a snapshot does not arrive");
     }
 
     /**
@@ -219,9 +267,10 @@ final class OperatorRun {
     }
 
     private void command(Machine target) {
-        Machine at = world.anyOf(sound);
-        boolean isBackup = world.oneIn(6);
-        Kind kind = world.anyOf(KINDS);
+        command(world.anyOf(sound), world.oneIn(6), world.anyOf(KINDS), target);
+    }
+
+    private void command(Machine at, boolean isBackup, Kind kind, Machine target) {
         String what = (isBackup ? "a backup" : kind + " " + target) + " at " + at;
         story.append(", ").append(what).append(" at ").append(world.time.now() / Scenario.MILLI);
         boolean[] isAnswered = {false};
