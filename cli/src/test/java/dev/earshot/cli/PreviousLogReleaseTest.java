@@ -102,7 +102,7 @@ class PreviousLogReleaseTest {
         }
         assertThat(said("old-p0")).contains(NEW_FOLDER);
         for (int p = 0; p < 3; p++) {
-            assertThat(said("new-p" + p)).doesNotContain(NEW_FOLDER);
+            assertThat(said("new-p" + p)).doesNotContain(NEW_FOLDER, "has a new folder");
         }
         Process oldClient = earshot(PREVIOUS, "client", "log status group.conf --patience 2m");
         assertThat(new String(oldClient.getInputStream().readAllBytes(), UTF_8)).contains("RESULT answered=true ");

@@ -156,8 +156,12 @@ final class ProgressTracker {
     private void tellOfQuorum() {
         if (isQuorate != election.isQuorate()) {
             isQuorate = !isQuorate;
-            host.inform(
-                    log, isQuorate ? "reaches a majority of the voters again" : "reaches no majority of the voters");
+            if (isQuorate) {
+                host.outages.forget(this);
+                host.inform(log, "reaches a majority of the voters again", line -> host.outages.ended(this, line));
+            } else {
+                host.inform(log, "reaches no majority of the voters", line -> host.outages.began(this, line));
+            }
         }
     }
 

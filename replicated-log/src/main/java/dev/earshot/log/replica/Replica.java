@@ -226,6 +226,8 @@ public final class Replica {
             return;
         }
         stopped = why;
+        host.outages.forget(this);
+        host.outages.forget(progress);
         peers.broadcast(new LogMessage.Absent());
         peers.all().forEach(peer -> ReplicaPeers.setMember(peer, false));
         host.schedule(this);
@@ -296,7 +298,8 @@ public final class Replica {
             host.inform(
                     log,
                     "has no state here; it is fetched if another member has it, and otherwise bootstrapped once all of "
-                            + host.founders.keySet() + " are up");
+                            + host.founders.keySet() + " are up",
+                    line -> host.outages.began(this, line));
             contactFounders();
         } else {
             window.recover(states.values());
@@ -313,6 +316,7 @@ public final class Replica {
 
     private void found(WalEntry.Founded founded) {
         founding = null;
+        host.outages.forget(this);
         promise.founded(host.append(log, founded));
         state.found(founded.lineage(), founded.config());
         donor.genesis = founded.config();
@@ -327,6 +331,7 @@ public final class Replica {
             replay();
         } else if (snapshots.restore()) {
             founding = null;
+            host.outages.forget(this);
             tail.reset(state.slot);
             window.jumped();
             clock.restored(state.time);

@@ -8,6 +8,7 @@ import dev.earshot.log.message.LogPacket;
 import dev.earshot.log.ports.HostPorts;
 import dev.earshot.log.ports.HostSettings;
 import dev.earshot.log.ports.StateMachinePort;
+import dev.earshot.log.repair.OutageNotices;
 import dev.earshot.log.repair.RollbackGuard;
 import dev.earshot.log.repair.ScrubSchedule;
 import dev.earshot.log.repair.SyncTimes;
@@ -52,6 +53,7 @@ public final class ReplicaHost {
     final HostPorts ports;
     final MemberClocks clocks;
     final SyncTimes syncs;
+    final OutageNotices outages;
     final @Nullable SlotObserver observer;
     final OutOfBandValueCodecs<LogBatch> codecs;
     final LogBatch takeover;
@@ -118,6 +120,7 @@ public final class ReplicaHost {
         now = ports.now();
         nextTick = now;
         syncs = new SyncTimes(name, settings.timeout(), ports::inform);
+        outages = new OutageNotices(ports::inform, now);
         this.founders.forEach((founder, address) -> {
             if (!founder.equals(name)) {
                 ports.locate(founder, address);
@@ -214,7 +217,11 @@ public final class ReplicaHost {
 
     private void changed(PeerLink contact, boolean reachable) {
         if (contact.reachable != reachable && contact.seats > 0 && !guard.isHeld()) {
-            ports.inform(contact.name + (reachable ? " is reachable" : hears(contact) ? DEAF : " is unreachable"));
+            if (reachable) {
+                outages.ended(contact, contact.name + " is reachable");
+            } else {
+                outages.began(contact, contact.name + (hears(contact) ? DEAF : " is unreachable"));
+            }
         }
         contact.reachable = reachable;
         contact.transit.reset(now);
@@ -281,6 +288,7 @@ public final class ReplicaHost {
         pacer.tick();
         clocks.readOwn();
         scrubs.tick(now);
+        outages.tick(now);
         if (guard.isHeld() && !replicas.isEmpty() && awaited().isEmpty()) {
             guard.release();
             ports.inform("takes part with its copied folder, since no member has seen a later one");
@@ -382,8 +390,13 @@ public final class ReplicaHost {
 
     /** Tells the operator of an ordinary event in a log, unless the host has so many logs that this would be a flood. */
     void inform(String log, String line) {
+        inform(log, line, ports::inform);
+    }
+
+    /** The same through another channel. */
+    void inform(String log, String line, Consumer<String> channel) {
         if (replicas.size() <= FEW_LOGS) {
-            ports.inform("log " + log + ": " + line);
+            channel.accept("log " + log + ": " + line);
         }
     }
 

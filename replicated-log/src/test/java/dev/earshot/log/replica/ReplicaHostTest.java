@@ -17,6 +17,7 @@ import dev.earshot.log.ports.HostPorts;
 import dev.earshot.log.ports.HostSettings;
 import dev.earshot.log.ports.StateMachinePort;
 import dev.earshot.log.repair.LogLineage;
+import dev.earshot.log.repair.OutageNotices;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.DiskStore;
 import dev.earshot.log.store.LogStore;
@@ -91,6 +92,28 @@ class ReplicaHostTest {
         }
 
         assertThat(sent).contains(new Sent("p0", new LogMessage.Fetch()), new Sent("p1", new LogMessage.Fetch()));
+    }
+
+    @Test
+    void a_fetch_is_answered_again_only_when_the_first_answer_has_arrived_or_is_lost() {
+        receive("p0", 0, new LogMessage.Genesis(GENESIS));
+        byte[][] commands = {new byte[InFlightMessages.LARGE / 2]};
+        for (int slot = 1; slot <= 3; slot++) {
+            RequestChunk chunk = RequestChunk.of(slot, 0, 1, 0, RequestChunk.Kind.COMMAND, commands);
+            receive("p0", slot, new LogMessage.Decided(slot, new LogBatch(1, slot, "p0", List.of(chunk))));
+        }
+        LogPacket fetch = new LogPacket("a", 1, 0, 0, 0, 0, List.of(new LogMessage.Fetch()));
+
+        for (int i = 0; i < 2; i++) {
+            host.receive("p1", new LogFrame(DISK, 1, true, List.of(fetch)));
+            host.step();
+        }
+        assertThat(sent(LogMessage.Decided.class)).hasSize(3);
+
+        now += SETTINGS.retry();
+        receive("p1", 0, new LogMessage.Status(true, false));
+        receive("p1", 0, new LogMessage.Fetch());
+        assertThat(sent(LogMessage.Decided.class)).hasSize(6);
     }
 
     @ParameterizedTest
@@ -248,6 +271,8 @@ class ReplicaHostTest {
 
     @Test
     void the_operator_is_told_of_a_new_disk_and_of_a_majority_that_goes_and_returns() {
+        endStart();
+        host.step();
         ConfiguredMember lost = new ConfiguredMember("p2", "p2:1", DISK + 1, ConfiguredMember.Role.VOTER);
         ConfiguredMember joining = new ConfiguredMember("p3", "p3:1", 0, ConfiguredMember.Role.JOINING);
         receive(
@@ -255,7 +280,7 @@ class ReplicaHostTest {
                 0,
                 new LogMessage.Genesis(
                         new MembershipConfig(List.of(voter("p0"), voter("p1"), lost, joining), "p0", 0)));
-        for (; now < 2 * SETTINGS.timeout(); now += SETTINGS.retry()) {
+        for (; now < OutageNotices.START + 2 * SETTINGS.timeout(); now += SETTINGS.retry()) {
             receive("p0", 0, new LogMessage.Status(true, false));
         }
         now += SETTINGS.retry();
@@ -293,7 +318,22 @@ class ReplicaHostTest {
     }
 
     @Test
-    void a_member_without_state_says_what_it_waits_for() {
+    void a_member_says_nothing_of_peers_that_start_a_little_later() {
+        for (; now < 3 * SETTINGS.timeout(); now += SETTINGS.retry()) {
+            host.step();
+        }
+        receive("p0", 0, new LogMessage.Genesis(GENESIS));
+        endStart();
+        receive("p1", 0, new LogMessage.Status(true, false));
+
+        assertThat(lines).containsExactly("log a: at index 0, p0 leads the voters [p0, p1, p2]");
+    }
+
+    @Test
+    void a_member_without_state_says_what_it_waits_for_once_its_start_is_over() {
+        endStart();
+        host.step();
+
         assertThat(lines)
                 .containsExactly("log a: has no state here; it is fetched if another member has it, and otherwise"
                         + " bootstrapped once all of [p0, p1, p2] are up");
@@ -415,6 +455,12 @@ class ReplicaHostTest {
         host.receive("p1", new LogFrame(disk, disk, true, List.of(packet)));
         host.step();
         sync();
+    }
+
+    /** By then the files are due for a check in the background. */
+    private void endStart() {
+        isRepairing = true;
+        now += OutageNotices.START;
     }
 
     private void sync() {
