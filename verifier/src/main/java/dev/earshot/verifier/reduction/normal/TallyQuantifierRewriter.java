@@ -78,9 +78,28 @@ final class TallyQuantifierRewriter {
             members.add(Terms.eq(vote, value));
             variables.add(variable);
         }
-        return rest.free().contains(voter)
-                ? Optional.empty()
-                : Optional.of(Terms.and(Terms.lt(Terms.integer(0), Terms.count(voter, Terms.and(members))), rest));
+        if (rest.free().contains(voter)) {
+            return Optional.empty();
+        }
+        Term hasVoter = Terms.lt(Terms.integer(0), Terms.count(voter, Terms.and(members)));
+        return Optional.of(saysOutnumber(rest, voter, members) ? rest : Terms.and(hasVoter, rest));
+    }
+
+    /**
+     * Whether a conjunct says that the voters with these conditions are more than some count, and so more than none. Then
+     * "no value is more frequent" has the form that it has for {@code smallestMostOften}.
+     */
+    private static boolean saysOutnumber(Term formula, Var voter, List<Term> conditions) {
+        return CountNormaliser.conjuncts(formula).stream()
+                .anyMatch(it -> it instanceof Apply less
+                        && less.is(Operator.LT)
+                        && less.argument(0) instanceof Bind fewer
+                        && fewer.is(Binder.COUNT)
+                        && less.argument(1) instanceof Bind more
+                        && more.is(Binder.COUNT)
+                        && more.variable().sort().equals(voter.sort())
+                        && CountNormaliser.conjuncts(Rewriting.instantiate(more, List.of(voter)))
+                                .containsAll(conditions));
     }
 
     /** Puts a fresh variable for a subterm, except below a binder of its variables, where it means something else. */

@@ -12,6 +12,7 @@ import static dev.earshot.verifier.formula.Terms.exists;
 import static dev.earshot.verifier.formula.Terms.forAll;
 import static dev.earshot.verifier.formula.Terms.integer;
 import static dev.earshot.verifier.formula.Terms.le;
+import static dev.earshot.verifier.formula.Terms.lt;
 import static dev.earshot.verifier.formula.Terms.not;
 import static dev.earshot.verifier.formula.Terms.or;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -174,6 +175,29 @@ class NormalFormsTest {
                 NormalFormsTest::tallied,
                 it -> Rewriting.rewrite(it, TallyQuantifierRewriter::byValues),
                 NormalFormsTest::neverEmpty);
+    }
+
+    @Test
+    void a_value_that_outnumbers_a_count_needs_no_holder_unless_it_may_equal_it() {
+        assertExact(
+                random -> {
+                    Term tally = count(R, and(apply(HO, P, R), eq(apply(X, R), apply(X, Q))));
+                    Term other = count(R, and(apply(FLAG, R), formula(random)));
+                    List<Term> orders = List.of(lt(other, tally), le(other, tally), lt(tally, other));
+                    return exists(Q, and(apply(HO, P, Q), orders.get(random.nextInt(orders.size()))));
+                },
+                it -> Rewriting.rewrite(it, TallyQuantifierRewriter::byValues),
+                NormalFormsTest::neverEmpty);
+    }
+
+    @Test
+    void no_sender_has_a_more_frequent_value_if_no_value_is_more_frequent() {
+        UnaryOperator<Term> tally = value -> count(R, and(apply(HO, P, R), eq(apply(X, R), value)));
+        Term bySenders = forAll(Q, or(not(apply(HO, P, Q)), le(tally.apply(apply(X, Q)), tally.apply(apply(X, P)))));
+
+        Bind byValues = (Bind) TallyQuantifierRewriter.byValues(bySenders);
+
+        assertThat(byValues.body()).isEqualTo(le(tally.apply(byValues.variable()), tally.apply(apply(X, P))));
     }
 
     @Test
