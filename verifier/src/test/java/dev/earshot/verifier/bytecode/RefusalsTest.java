@@ -57,6 +57,37 @@ class RefusalsTest {
                 .satisfies(refusal -> assertThat(refusal.message()).contains("safelyHeardCount"));
     }
 
+    static final class Numbered extends DecidingProcess<Integer, Integer> {
+        int ballot;
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Prepare());
+        }
+
+        final class Prepare extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                ballot = phase() * n() + position();
+            }
+        }
+    }
+
+    @Test
+    void a_ballot_that_multiplies_by_n_is_refused_with_the_ballot_to_write_instead() {
+        assertThat(Reader.create().read(Protocol.of(Numbered::new)).refusals())
+                .map(Refusal::message)
+                .containsExactly("the product of phase and n is not linear, so it cannot be decided for every n; "
+                        + "multiply by a constant, or for a ballot keep the counter and position() in a record "
+                        + "and compare them in that order");
+    }
+
     /** As JaCoCo leaves the class files that it instruments. */
     static final class Counted extends RoundProcess<Integer, Integer> {
         private static final boolean[] SEEN = new boolean[1];

@@ -8,9 +8,13 @@ import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Stacks;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
@@ -192,7 +196,7 @@ public final class Instructions {
             case Opcodes.IADD -> checked("+", () -> kept(step, type, Terms.add(a, b), a, b));
             case Opcodes.ISUB -> checked("-", () -> kept(step, type, Terms.sub(a, b), a, b));
             case Opcodes.INEG -> checked("-", () -> kept(step, type, Terms.mul(-1, a), a));
-            case Opcodes.IMUL -> checked("*", () -> kept(step, type, Terms.mul(a, b), a, b));
+            case Opcodes.IMUL -> checked("*", () -> kept(step, type, product(a, b), a, b));
             case Opcodes.IDIV -> {
                 Term quotient = divided(step, "/", a, b, Terms::div);
                 // the smallest integer has no opposite
@@ -200,6 +204,20 @@ public final class Instructions {
             }
             default -> b == Terms.n() ? Ranges.remainder(step.machine(), a) : divided(step, "%", a, b, Terms::mod);
         };
+    }
+
+    /** A multiple of n that grows with the phase or a field is usually a ballot, which needs no product. */
+    private static Term product(Term a, Term b) {
+        Term factor = a == Terms.n() ? b : a;
+        boolean grows = !(factor instanceof Bind)
+                && Rewriting.functions(factor).stream()
+                        .anyMatch(it -> it.equals(Vocabulary.PHASE) || it.role() == Role.STATE);
+        if (grows && (a == Terms.n() || b == Terms.n())) {
+            throw new IllegalArgumentException("the product of " + a + " and " + b
+                    + " is not linear, so it cannot be decided for every n; multiply by a constant, or for a ballot"
+                    + " keep the counter and position() in a record and compare them in that order");
+        }
+        return Terms.mul(a, b);
     }
 
     private static Term divided(Step step, String operation, Term a, Term b, BinaryOperator<Term> division) {
