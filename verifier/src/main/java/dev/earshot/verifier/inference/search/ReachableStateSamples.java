@@ -302,6 +302,8 @@ final class ReachableStateSamples {
                                         .index()))
                         .build();
                 List<LiteralValuation> seen = grammar.views(state);
+                // a state with collections has a view for each process and key
+                budget.charge(InferenceBudget.STATE * Math.max(0, seen.size() - n));
                 anyState = anyState == null ? state : anyState;
                 shape = (long) system.places().place(run.round()) * (n + 1)
                         + (system.assumptions().isEmpty()
