@@ -4,6 +4,7 @@ import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
@@ -68,6 +69,9 @@ final class RoundHints {
     private final Set<Function> sent = new HashSet<>();
     private final Set<Function> guards = new HashSet<>();
 
+    /** The fields to which a round assigns the most frequent value of a mailbox. */
+    private final Set<Function> pluralities = new HashSet<>();
+
     /** For each round, the fields that it assigns. */
     private final List<Set<Function>> assigned = new ArrayList<>();
 
@@ -116,6 +120,11 @@ final class RoundHints {
                 Set<Function> read = new HashSet<>(Rewriting.functions(update.value()));
                 read.remove(update.function());
                 together.add(read);
+                if (round.operators().stream()
+                        .anyMatch(it -> it.kind() == MailboxOperator.Kind.SMALLEST_MOST_OFTEN
+                                && read.contains(it.function()))) {
+                    pluralities.add(update.function());
+                }
             }
         }
         assigned.add(written);
@@ -182,6 +191,11 @@ final class RoundHints {
         return grammar.start(number)
                 .map(start -> Test.of(Terms.lt(start, number.term())))
                 .orElse(Test.present(number));
+    }
+
+    /** Whether each process adopts the most frequent value that it hears, so that one ballot may have several values. */
+    boolean isPlurality(Slot slot) {
+        return pluralities.contains(slot.function());
     }
 
     boolean isSent(Slot slot) {

@@ -57,7 +57,10 @@ final class VoteConjectures {
         Test later = later(ballot);
         List<Test> differs =
                 List.of(condition.ofQ(), inUse(chosen), Test.same(chosen, value).not());
-        quorums(differs, later);
+        if (!hints.isPlurality(chosen)) {
+            // else it fails at a tie of ballots, which no small group shows if its quorums take all processes
+            quorums(differs, later);
+        }
         List<Test> settled = List.of(condition.ofQ(), Test.present(value).ofQ());
         // a sender without a value has a ballot too, which must not win either
         for (Term exists : parts.guard(chosen.term()).operands(Operator.AND)) {

@@ -6,7 +6,18 @@ import dev.earshot.specs.Consensus;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.family.CompiledFamily;
+import dev.earshot.verifier.family.Quorums;
+import dev.earshot.verifier.family.Variant;
+import dev.earshot.verifier.family.VariantShape;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.inference.drafts.PairBallots;
 import dev.earshot.verifier.inference.search.ConjectureGeneratorTest.Motions;
 import dev.earshot.verifier.inference.search.InvariantSearch.InferenceResult;
@@ -17,14 +28,20 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The search on a variant of Paxos, whose field {@code tabled} does not outlive a phase. */
 class PhaseSearchTest {
@@ -78,6 +95,63 @@ class PhaseSearchTest {
                         .memory()
                         .recalled(composed.sequent(it))
                         .isPresent());
+    }
+
+    @Tag("medium")
+    @Test
+    void no_lemma_is_true_of_every_state() {
+        Prover prover = new Prover(Settings.USUAL);
+        List<Labelled> always = List.of(new Labelled("phases", Terms.le(Terms.integer(0), Vocabulary.phase())));
+
+        assertThat(motions(Settings.USUAL).found().invariants())
+                .flatExtracting(it -> it.claim().at())
+                .isNotEmpty()
+                .allSatisfy(at -> assertThat(
+                                prover.prove(new Sequent("trivial", always, new Labelled("lemma", at.formula()))))
+                        .isInstanceOf(Outcome.Refuted.class));
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_saved_lemmas_of_a_composed_proof_prove_it_again_without_a_search(@TempDir Path folder) {
+        AtomicInteger searches = new AtomicInteger();
+        Progress progress = new Progress() {
+            @Override
+            public void at(int done, int total, String task) {}
+
+            @Override
+            public void searched() {
+                searches.incrementAndGet();
+            }
+        };
+        Function<Boolean, Report> verified = saves -> new Verifier(Options.usual(), progress, Reader.create())
+                .withLemmas(folder, saves)
+                .verify(Protocol.of(Motions::new, spec -> Consensus.claim(spec, p -> p.wish)));
+
+        Report first = verified.apply(true);
+        Report again = verified.apply(false);
+
+        assertThat(first.inferred()).isNotEmpty().noneMatch(it -> it.contains("tabled"));
+        assertThat(again.inferred()).isEqualTo(first.inferred());
+        assertThat(again.exitCode()).isZero();
+        assertThat(searches).hasValue(1);
+    }
+
+    @Tag("heavy")
+    @Test
+    void a_plurality_gets_its_lock_though_each_quorum_of_a_small_group_takes_all(@TempDir Path folder)
+            throws Exception {
+        Variant variant = new Variant(
+                "NearlyAll",
+                VariantShape.LATEST_MOST,
+                new Quorums.Fractions(new Quorums.Fraction(14, 15), new Quorums.Fraction(8, 15), false));
+
+        try (CompiledFamily family = new CompiledFamily(folder, List.of(variant))) {
+            assertThat(searched(family.protocol(variant), Settings.USUAL)
+                            .found()
+                            .statements())
+                    .anyMatch(it -> it.contains("ts > p.ts or (ts = p.ts and x = q.decision)"));
+        }
     }
 
     @Tag("heavy")
