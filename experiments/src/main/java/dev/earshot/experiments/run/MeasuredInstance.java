@@ -51,7 +51,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         this.proposed = simulation.now();
         this.missing = inputs.size();
         this.counts = new RoundCounts<>(inputs.size());
-        this.watch = monitored ? CutWatch.asking(protocol, inputs) : null;
+        this.watch = monitored ? CutWatch.ofStudy(protocol, inputs) : null;
         RunObserver<P> watched = monitored ? RunObserver.both(counts, watch) : counts;
         this.observer = also == null ? watched : RunObserver.both(watched, also);
     }

@@ -15,6 +15,7 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
@@ -92,15 +93,15 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
      * @throws ProtocolException if the code of {@code init} throws: there is no initial cut then
      */
     public CutWatch(Protocol<P> protocol, List<?> inputs, Consumer<BrokenRun> onBroken) {
-        this(protocol, inputs, onBroken, false);
+        this(protocol, inputs, onBroken, FactFinder.Scope.ASSUMPTIONS);
     }
 
-    private CutWatch(Protocol<P> protocol, List<?> inputs, Consumer<BrokenRun> onBroken, boolean asking) {
+    private CutWatch(Protocol<P> protocol, List<?> inputs, Consumer<BrokenRun> onBroken, FactFinder.Scope scope) {
         this.protocol = protocol;
         this.inputs = Collections.unmodifiableList(new ArrayList<>(inputs));
         this.onBroken = onBroken;
         this.claims = new ClaimWatch<>(protocol);
-        this.facts = new FactFinder<>(protocol, inputs.size(), asking);
+        this.facts = new FactFinder<>(protocol, inputs.size(), scope);
         this.ahead = new Ahead(inputs.size());
         start();
         coins.forEach(toss -> awaited = awaited.with(toss.process()));
@@ -147,7 +148,18 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
 
     /** A watch that also evaluates predicates on each round, for {@link #facts}. */
     public static <P extends RoundProcess<?, ?>> CutWatch<P> asking(Protocol<P> protocol, List<?> inputs) {
-        return new CutWatch<>(protocol, inputs, run -> {}, true);
+        return new CutWatch<>(protocol, inputs, run -> {}, FactFinder.Scope.OWN_CONDITIONS);
+    }
+
+    /**
+     * A watch whose {@link #facts} count only the predicates that do not depend on the algorithm, as a study reports them.
+     * It checks the same claims and assumptions.
+     *
+     * @hidden
+     */
+    @Internal
+    public static <P extends RoundProcess<?, ?>> CutWatch<P> ofStudy(Protocol<P> protocol, List<?> inputs) {
+        return new CutWatch<>(protocol, inputs, run -> {}, FactFinder.Scope.GENERAL_PREDICATES);
     }
 
     /** An asking one that has seen the whole of this run. */
@@ -315,8 +327,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
                 failures();
                 if (!over) {
                     cut.checkOutputs();
-                    facts.round(
-                            cut, executed.values().stream().map(Done::closed).toList());
+                    facts.round(cut, heard, executed.values());
                     look();
                 }
             } catch (StepException e) {
@@ -410,7 +421,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
     }
 
     private void look() {
-        Optional<Violation> found = claims.check(cut).or(() -> facts.look(cut));
+        Optional<Violation> found = facts.look(cut, claims);
         cuts++;
         found.ifPresent(this::broken);
     }

@@ -4,53 +4,62 @@ import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.monitor.RunRecord.Closed;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.Pid;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.StateClaim;
-import dev.earshot.specs.heardof.PredicateNames;
+import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Evaluation;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Checks the assumptions, and optionally other predicates, on each round of a lock-step run as it proceeds. */
 final class FactFinder<P extends RoundProcess<?, ?>> {
-    /** Those of {@link PredicateNames} that are of interest whatever the algorithm. */
-    private static final List<String> GENERAL =
-            List.of("non-empty", "no-split", "majority", "more-than(2/3)", "non-empty-kernel", "uniform", "complete");
+    /** What is evaluated on each round; each has those before it. */
+    enum Scope {
+        ASSUMPTIONS,
+        GENERAL_PREDICATES,
+        /** Also counts the rounds in which each assumption and each condition of good phases held. */
+        OWN_CONDITIONS
+    }
 
-    /** Made once, since a study asks for them in every instance. They read no field of a process. */
-    private static final Map<String, StateClaim<?>> MADE = new ConcurrentHashMap<>();
+    private static final List<GeneralPredicate> GENERAL = List.of(GeneralPredicate.values());
 
     private final Protocol<P> protocol;
     private final int n;
     private final int kinds;
-    /** By name, in rounds of each place in the phase; empty if only the assumptions are asked about. */
+    private final Scope scope;
+    private final List<Assumption<P>> assumptions;
+    /** The algorithm's own conditions by name, in rounds of each place in the phase; empty unless they are counted. */
     private final List<Map<String, StateClaim<P>>> asked = new ArrayList<>();
+
+    /** For each general predicate, the rounds in which it held. */
+    private final int[] generalCounts = new int[GENERAL.size()];
 
     private final Map<String, int[]> counts = new LinkedHashMap<>();
     private final List<RoundFacts> rounds = new ArrayList<>();
     private final GoodPhaseWatch<P> goodPhases;
     private RunFacts.Broken broken;
 
-    /** @param all whether to ask more than whether the assumptions hold */
-    FactFinder(Protocol<P> protocol, int n, boolean all) {
+    FactFinder(Protocol<P> protocol, int n, Scope scope) {
         this.protocol = protocol;
         this.n = n;
         this.kinds = protocol.rounds().size();
+        this.scope = scope;
+        this.assumptions = protocol.spec().assumptions();
         this.goodPhases = new GoodPhaseWatch<>(protocol);
-        if (all) {
+        if (scope == Scope.OWN_CONDITIONS) {
             askAll();
         }
     }
@@ -58,13 +67,6 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
     private void askAll() {
         for (int kind = 0; kind < kinds; kind++) {
             Map<String, StateClaim<P>> claims = new LinkedHashMap<>();
-            for (String name : GENERAL) {
-                @SuppressWarnings("unchecked")
-                StateClaim<P> claim = (StateClaim<P>) MADE.computeIfAbsent(
-                        name, it -> PredicateNames.predicate(it).claim());
-                claims.put(name, claim);
-            }
-            claims.put(RunFacts.COORDINATOR, FactFinder::isCoordinatorHeard);
             int round = kind;
             addAll(
                     claims,
@@ -83,13 +85,9 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private static <P> boolean isCoordinatorHeard(Global<P> g) {
-        P coordinator = g.at(Pid.of(g.phase() % g.n()));
-        return 2 * g.count(p -> g.heard(p, coordinator)) > g.n();
-    }
-
     private static <P> void addAll(Map<String, StateClaim<P>> claims, List<Assumption<P>> conditions) {
         conditions.forEach(condition -> claims.putIfAbsent(condition.name(), hearing -> holds(condition, hearing)));
+        GENERAL.forEach(general -> claims.remove(general.word));
     }
 
     /** Names the assumption or condition whose code throws. */
@@ -100,10 +98,10 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
     /**
      * Looks at the current state; to be called at the start and after each round.
      *
-     * @return the first claim that good phases should have established but did not
+     * @return the first of these claims that is false, or else one that good phases should have established
      */
-    Optional<Violation> look(Lockstep<P> run) {
-        return goodPhases.check(run);
+    Optional<Violation> look(Lockstep<P> run, ClaimWatch<P> claims) {
+        return claims.check(run, goodPhases);
     }
 
     /**
@@ -111,30 +109,37 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
      *
      * @throws ProtocolException if the code of an assumption or condition threw
      */
-    void round(Lockstep<P> run, List<Closed> closed) {
-        if (asked.isEmpty() && protocol.spec().assumptions().isEmpty()) {
-            // no code of the author would run
+    void round(Lockstep<P> run, HeardOfSets heard, Collection<Ahead.Done> executed) {
+        int round = run.round() - 1;
+        List<String> own = asked.isEmpty() && assumptions.isEmpty()
+                // no code of the author would run
+                ? List.of()
+                : run.reading("an assumption or condition of " + protocol.name(), () -> ask(round, run));
+        if (scope == Scope.ASSUMPTIONS) {
             return;
         }
-        run.reading("an assumption or condition of " + protocol.name(), () -> {
-            ask(run, closed);
-            return null;
-        });
+        List<String> held = new ArrayList<>();
+        int phase = run.before().phase();
+        for (GeneralPredicate predicate : GENERAL) {
+            if (predicate.holds(heard, phase)) {
+                generalCounts[predicate.ordinal()]++;
+                held.add(predicate.word);
+            }
+        }
+        held.addAll(own);
+        rounds.add(facts(round, executed, held));
     }
 
-    private void ask(Lockstep<P> run, List<Closed> closed) {
-        int round = run.round() - 1;
-        for (Assumption<P> assumption : protocol.spec().assumptions()) {
+    /** Runs the code of the author; the names of the counted conditions that held. */
+    private List<String> ask(int round, Lockstep<P> run) {
+        for (Assumption<P> assumption : assumptions) {
             if (broken == null && !run.keeps(assumption)) {
                 broken = new RunFacts.Broken(assumption.name(), round);
             }
         }
-        if (!asked.isEmpty()) {
-            rounds.add(facts(round, run, closed));
+        if (asked.isEmpty()) {
+            return List.of();
         }
-    }
-
-    private RoundFacts facts(int round, Lockstep<P> run, List<Closed> closed) {
         List<String> held = new ArrayList<>();
         asked.get(protocol.roundOrder().place(round)).forEach((name, claim) -> {
             int[] count = counts.computeIfAbsent(name, key -> new int[2]);
@@ -144,14 +149,20 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
                 held.add(name);
             }
         });
+        return held;
+    }
+
+    private RoundFacts facts(int round, Collection<Ahead.Done> executed, List<String> held) {
+        List<Integer> sizes = new ArrayList<>(executed.size());
         PidSet kernel = PidSet.all(n);
         Map<Cause, Integer> causes = new EnumMap<>(Cause.class);
-        for (Closed each : closed) {
+        for (Ahead.Done done : executed) {
+            Closed each = done.closed();
+            sizes.add(each.heardOf().size());
             kernel = kernel.and(each.heardOf());
             causes.merge(each.cause(), 1, Integer::sum);
         }
-        return new RoundFacts(
-                round, closed.stream().map(it -> it.heardOf().size()).toList(), kernel, causes, held);
+        return new RoundFacts(round, sizes, kernel, causes, held);
     }
 
     /** The first assumption that was broken so far. */
@@ -165,10 +176,14 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
      * @throws IllegalStateException if not all was asked
      */
     RunFacts facts() {
-        if (asked.isEmpty()) {
+        if (scope == Scope.ASSUMPTIONS) {
             throw new IllegalStateException("only the assumptions were asked about");
         }
         Map<String, RunFacts.Held> predicates = new LinkedHashMap<>();
+        if (!rounds.isEmpty()) {
+            GENERAL.forEach(
+                    it -> predicates.put(it.word, new RunFacts.Held(generalCounts[it.ordinal()], rounds.size())));
+        }
         counts.forEach((name, count) -> predicates.put(name, new RunFacts.Held(count[0], count[1])));
         return new RunFacts(
                 n,

@@ -6,6 +6,7 @@ import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.parts.RoundScopedClaim;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -56,6 +57,29 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
         return found;
     }
 
+    /**
+     * The same, followed by {@link GoodPhaseWatch#check}. The states are saved and compared once for both, since that
+     * costs more than most claims.
+     *
+     * @hidden
+     */
+    @Internal
+    public Optional<Violation> check(Lockstep<P> run, GoodPhaseWatch<P> phases) {
+        Optional<Global<P>> before = run.hasStepped() ? Optional.of(run.before()) : Optional.empty();
+        Object[][] kept = run.kept();
+        Optional<Violation> found = (run.real().isPresent() ? checkReal(run) : check(run.initial(), before, run.now()))
+                .or(() -> phases.look(run));
+        if (run.change("a claim", kept).isPresent()) {
+            ProtocolException ofPhases = run.change(phases.reader(), kept).orElseThrow();
+            if (protocol.spec().terminations().isEmpty()) {
+                refuse(run, before, kept);
+            }
+            refuseRepeated(run, before, kept);
+            throw ofPhases;
+        }
+        return found;
+    }
+
     private Optional<Violation> checkReal(Lockstep<P> run) {
         for (int i = 0; i < held.length; i++) {
             Claim<P> claim = claims.get(i);
@@ -94,6 +118,13 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
 
     /** Refuses the claim that changed a state. */
     private void refuse(Lockstep<P> run, Optional<Global<P>> before, Object[][] kept) {
+        refuseRepeated(run, before, kept);
+        throw new ProtocolException("a claim of " + protocol.name() + " changed a state at the start of round "
+                + run.round() + ", and did not when it was asked again; claims are to read states");
+    }
+
+    /** Asks each claim again, and refuses the first that changes a state. */
+    private void refuseRepeated(Lockstep<P> run, Optional<Global<P>> before, Object[][] kept) {
         for (Claim<P> claim : claims) {
             run.restore(kept);
             holds(claim, run.initial(), before, run.now());
@@ -102,8 +133,6 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
                         throw error;
                     });
         }
-        throw new ProtocolException("a claim of " + protocol.name() + " changed a state at the start of round "
-                + run.round() + ", and did not when it was asked again; claims are to read states");
     }
 
     /**

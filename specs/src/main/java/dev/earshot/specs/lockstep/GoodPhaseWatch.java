@@ -64,9 +64,12 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
      *     termination and the claim, as in {@code all decide: all hold one value}
      */
     public Optional<Violation> check(Lockstep<P> run) {
-        return protocol.spec().terminations().isEmpty()
-                ? Optional.empty()
-                : run.reading("a condition or claim of good phases of " + protocol.name(), () -> look(run));
+        return protocol.spec().terminations().isEmpty() ? Optional.empty() : run.reading(reader(), () -> look(run));
+    }
+
+    /** What an error calls the code that this watch runs. */
+    String reader() {
+        return "a condition or claim of good phases of " + protocol.name();
     }
 
     /**
@@ -117,7 +120,8 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
         return Optional.empty();
     }
 
-    private Optional<Violation> look(Lockstep<P> run) {
+    /** As {@link #check(Lockstep)}, where the caller finds out whether a state was changed. */
+    Optional<Violation> look(Lockstep<P> run) {
         List<Under<P>> begun = underWay;
         // where a claim throws, no good phases stay under way
         underWay = List.of();
