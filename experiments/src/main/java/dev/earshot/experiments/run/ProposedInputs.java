@@ -20,7 +20,18 @@ final class ProposedInputs {
      */
     static <P extends RoundProcess<?, ?>> List<Object> of(
             Protocol<P> protocol, int n, String how, SplittableRandom random) {
-        List<Object> inputs = any(protocol, n, how, random);
+        return of(protocol, domain(protocol, n), n, how, random);
+    }
+
+    /** The values from which n processes choose. */
+    static List<Object> domain(Protocol<?> protocol, int n) {
+        return protocol.inputs().domain(Math.max(2, n), n);
+    }
+
+    /** The inputs from a {@link #domain} that many instances share. */
+    static <P extends RoundProcess<?, ?>> List<Object> of(
+            Protocol<P> protocol, List<Object> domain, int n, String how, SplittableRandom random) {
+        List<Object> inputs = any(domain, n, how, random);
         if (!how.equals("random")) {
             try {
                 protocol.requireGiven(inputs);
@@ -34,13 +45,12 @@ final class ProposedInputs {
             if (tried == Protocol.TRIES) {
                 throw protocol.noneGiven(n);
             }
-            inputs = any(protocol, n, how, random);
+            inputs = any(domain, n, how, random);
         }
         return inputs;
     }
 
-    private static List<Object> any(Protocol<?> protocol, int n, String how, SplittableRandom random) {
-        List<Object> domain = protocol.inputs().domain(Math.max(2, n), n);
+    private static List<Object> any(List<Object> domain, int n, String how, SplittableRandom random) {
         List<Object> inputs = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             int place = switch (how) {

@@ -34,6 +34,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     private final Protocol<P> protocol;
     private final Parameters parameters;
+    private final List<Object> domain;
     private final SplittableRandom random;
     /** Chooses the monitored instances. It is apart from all that the run draws, which is thus the same for any share. */
     private final SplittableRandom monitoring;
@@ -59,6 +60,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     public SimulatedRun(Protocol<P> protocol, Parameters parameters, long seed, Watcher<P> watcher) {
         this.protocol = protocol;
         this.parameters = parameters;
+        this.domain = ProposedInputs.domain(protocol, parameters.n());
         this.totals = new RunTotals(parameters);
         this.watcher = watcher;
         this.random = new SplittableRandom(seed);
@@ -170,7 +172,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         MeasuredInstance<P> instance = new MeasuredInstance<>(
                 number,
                 protocol,
-                ProposedInputs.of(protocol, parameters.n(), parameters.inputs(), random),
+                ProposedInputs.of(protocol, domain, parameters.n(), parameters.inputs(), random),
                 simulation,
                 watcher == null ? null : watcher.observer(number),
                 monitoring.nextDouble() < monitored);
