@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.Instance;
+import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
@@ -19,7 +20,8 @@ import java.util.Locale;
 /**
  * How many rounds of processes are simulated in a second on one core, and what that allocates: instances one after the
  * other, as many at a time as said, over links that take 5 ms, or a random time. Nobody watches or records. Beside it
- * are the messages alone, as events of a general simulator.
+ * are the rate if every instance is monitored as in a study, and
+ * the messages alone, as events of a general simulator.
  *
  * <p>Arguments: seconds for each row (2), the numbers of processes (3,5,10,30,100), the instances in flight
  * (1,100,10000).
@@ -40,8 +42,8 @@ public final class Simulating {
         String[] sizes = (args.length > 1 ? args[1] : "3,5,10,30,100").split(",");
         String[] flights = (args.length > 2 ? args[2] : "1,100,10000").split(",");
         System.out.println("| algorithm | n | in flight | links | process-rounds/s | per CPU-second | bytes each"
-                + " | SSJ per CPU-second | bytes each | of SSJ, CPU |");
-        System.out.println("|---|--:|--:|---|--:|--:|--:|--:|--:|--:|");
+                + " | SSJ per CPU-second | bytes each | of SSJ, CPU | monitored, per CPU-second |");
+        System.out.println("|---|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|");
         for (Algorithm algorithm : Algorithm.values()) {
             for (String size : sizes) {
                 for (String flight : flights) {
@@ -63,7 +65,7 @@ public final class Simulating {
 
     private static <P extends RoundProcess<?, ?>> String row(
             Algorithm algorithm, Protocol<P> protocol, int n, int inFlight, boolean constant, long nanos) {
-        Load<P> load = new Load<>(protocol, n, inFlight, constant);
+        Load<P> load = new Load<>(protocol, n, inFlight, constant, false);
         load.run(nanos);
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         long cpu = THREADS.getCurrentThreadCpuTime();
@@ -83,7 +85,7 @@ public final class Simulating {
         double rawPerCpu = rawRounds * 1e9 / (THREADS.getCurrentThreadCpuTime() - cpu);
         return String.format(
                 Locale.ROOT,
-                "| %s | %d | %d | %s | %,.0f | %,.0f | %,.1f | %,.0f | %,.1f | %,.0f %% |",
+                "| %s | %d | %d | %s | %,.0f | %,.0f | %,.1f | %,.0f | %,.1f | %,.0f %% | %,.0f |",
                 algorithm.label,
                 n,
                 inFlight,
@@ -93,11 +95,22 @@ public final class Simulating {
                 each,
                 rawPerCpu,
                 (THREADS.getCurrentThreadAllocatedBytes() - bytes) / rawRounds,
-                100 * perCpu / rawPerCpu);
+                100 * perCpu / rawPerCpu,
+                perCpuSecond(new Load<>(protocol, n, inFlight, constant, true), nanos));
+    }
+
+    private static double perCpuSecond(Load<?> load, long nanos) {
+        load.run(nanos);
+        long before = load.rounds;
+        long cpu = THREADS.getCurrentThreadCpuTime();
+        load.run(nanos);
+        return (load.rounds - before) * 1e9 / (THREADS.getCurrentThreadCpuTime() - cpu);
     }
 
     /** Instances that follow each other; counts the rounds up to each first result. */
     private static final class Load<P extends RoundProcess<?, ?>> {
+        final Protocol<P> protocol;
+        final boolean monitored;
         final int n;
         final List<Integer> inputs;
         final Simulation<P> simulation;
@@ -105,7 +118,9 @@ public final class Simulating {
         long toStart;
         long rounds;
 
-        Load(Protocol<P> protocol, int n, int inFlight, boolean constant) {
+        Load(Protocol<P> protocol, int n, int inFlight, boolean constant, boolean monitored) {
+            this.protocol = protocol;
+            this.monitored = monitored;
             this.n = n;
             this.inputs = Algorithm.inputs(n);
             this.toStart = inFlight;
@@ -139,12 +154,16 @@ public final class Simulating {
     private static final class Counted<P extends RoundProcess<?, ?>> implements Instance<P> {
         private final Load<P> load;
         private final long number;
+        /** Null unless the load is monitored. */
+        private final CutWatch<P> watch;
+
         private int missing;
 
         Counted(Load<P> load, long number) {
             this.load = load;
             this.number = number;
             this.missing = load.n;
+            this.watch = load.monitored ? CutWatch.ofStudy(load.protocol, load.inputs) : null;
         }
 
         @Override
@@ -157,6 +176,12 @@ public final class Simulating {
             if (--missing == 0) {
                 load.toStart++;
                 load.simulation.over(number);
+                if (watch != null) {
+                    watch.finish();
+                    if (watch.broken().isPresent() || watch.facts().rounds().isEmpty()) {
+                        throw new AssertionError("instance " + number + " broke a claim, or was not monitored");
+                    }
+                }
             }
         }
 
@@ -182,7 +207,7 @@ public final class Simulating {
 
         @Override
         public RunObserver<? super P> observer() {
-            return null;
+            return watch;
         }
     }
 }
