@@ -67,7 +67,7 @@ class TailTest {
                 .content()
                 .containsPattern("all</td><td>20ms</td><td>100 %<.*>as good</td><td>mean")
                 .containsPattern("all</td><td>5s<.*>worse<");
-        assertThat(folder.resolve("o/plots/tail.svg")).content().contains("ms (log)", "longer (log)");
+        assertThat(folder.resolve("o/plots/tail.svg")).content().contains("latency in ms (log)", "longer (log)");
     }
 
     @Test

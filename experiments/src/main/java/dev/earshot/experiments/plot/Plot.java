@@ -37,6 +37,10 @@ public final class Plot {
     private final String title;
     private final String xLabel;
     private final String yLabel;
+    /** What the drawn axes show; the labels stay the columns of the CSV. */
+    private String xAxisName;
+
+    private String yAxisName;
     private final Map<String, List<Series>> panels = new LinkedHashMap<>();
     private List<String> categories = List.of();
     private boolean logX;
@@ -57,6 +61,20 @@ public final class Plot {
         this.title = title;
         this.xLabel = xLabel;
         this.yLabel = yLabel;
+        this.xAxisName = xLabel;
+        this.yAxisName = yLabel;
+    }
+
+    /** The x axis is drawn with this name, which says more than its label. */
+    public Plot namingX(String quantity) {
+        xAxisName = quantity;
+        return this;
+    }
+
+    /** The y axis is drawn with this name, which says more than its label. */
+    public Plot namingY(String quantity) {
+        yAxisName = quantity;
+        return this;
     }
 
     /** The numbers 0, 1, … of the x axis stand for these. */
@@ -165,10 +183,10 @@ public final class Plot {
         }
         Axis y = yAxis();
         PlotPanel.Frame frame = new PlotPanel.Frame(
-                xAxis(PlotPanel.margin(yLabel, y), width - RIGHT), y, xLabel, yLabel, categories, steps);
+                xAxis(PlotPanel.margin(yAxisName, y), width - RIGHT), y, xAxisName, yAxisName, categories, steps);
         bottom += 6;
         for (Map.Entry<String, List<Series>> panel : panels.entrySet()) {
-            List<Series> lines = panel.getValue();
+            List<Series> lines = Legend.ofDifferences(panel.getValue());
             int count = (lines.size() + PANEL_SERIES - 1) / PANEL_SERIES;
             for (int i = 0; i < count; i++) {
                 List<Series> part = lines.subList(i * lines.size() / count, (i + 1) * lines.size() / count);

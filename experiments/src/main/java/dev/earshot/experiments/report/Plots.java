@@ -25,6 +25,27 @@ import java.util.stream.IntStream;
 final class Plots {
     private static final int STEPS = 200;
 
+    /** What a y axis shows, and the column that holds it in the plot's CSV file. */
+    private enum Quantity {
+        LATENCY("latency in ms", "ms"),
+        AFTER_CHANGE("time after the change in ms", "ms"),
+        THROUGHPUT("throughput in decisions/s", "decisions/s"),
+        ROUNDS("rounds to decide", "rounds"),
+        MESSAGES("messages per decision", "messages"),
+        DECIDED("part of the instances decided", "part"),
+        GOOD("part with a good phase", "part"),
+        TIMED_OUT("part of the rounds that timed out", "part"),
+        HELD("part of the rounds", "part");
+
+        private final String axis;
+        private final String column;
+
+        Quantity(String axis, String column) {
+            this.axis = axis;
+            this.column = column;
+        }
+    }
+
     private final Experiment experiment;
     private final Key x;
     /** Lines that go into one plot, by what the plot is for and what the line is for. */
@@ -93,42 +114,42 @@ final class Plots {
             along(
                     "decided" + file,
                     "Part of the instances decided" + of,
-                    "part",
+                    Quantity.DECIDED,
                     facet.getValue(),
                     SettingSummary::decided,
                     1.0);
             along(
                     "rounds" + file,
                     "Rounds to decide, median over runs" + of,
-                    "rounds",
+                    Quantity.ROUNDS,
                     facet.getValue(),
                     setting -> setting.quantile(Metric.ROUNDS, 0.5),
                     null);
             along(
                     "messages" + file,
                     "Messages per decision, median over runs" + of,
-                    "messages",
+                    Quantity.MESSAGES,
                     facet.getValue(),
                     setting -> setting.quantile(Metric.MESSAGES, 0.5),
                     null);
             along(
                     "throughput" + file,
                     "Decisions per second, over all runs" + of,
-                    "decisions/s",
+                    Quantity.THROUGHPUT,
                     facet.getValue(),
                     SettingSummary::throughput,
                     null);
             along(
                     "timeouts" + file,
                     "Part of the rounds closed by their timeout" + of,
-                    "part",
+                    Quantity.TIMED_OUT,
                     facet.getValue(),
                     Plots::closedByTimeout,
                     1.0);
             along(
                     "good" + file,
                     "Part of the instances in which a good phase was seen" + of,
-                    "part",
+                    Quantity.GOOD,
                     facet.getValue(),
                     SettingSummary::good,
                     1.0);
@@ -141,7 +162,7 @@ final class Plots {
             along(
                     "latency" + file,
                     "Decision latency, median of run medians" + of,
-                    "ms",
+                    Quantity.LATENCY,
                     lines,
                     setting -> setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis),
                     null);
@@ -151,7 +172,7 @@ final class Plots {
             along(
                     "latency-max" + file,
                     "Decision latency, maximum of all instances" + of,
-                    "ms",
+                    Quantity.LATENCY,
                     lines,
                     setting -> setting.latencies()
                             .map(pool -> pool.all().at(1) / 1e6)
@@ -162,7 +183,7 @@ final class Plots {
             along(
                     "after-change" + file,
                     "Time to decide after the change, median over runs" + of,
-                    "ms",
+                    Quantity.AFTER_CHANGE,
                     lines,
                     setting -> setting.quantile(Metric.AFTER_CHANGE, 0.5).map(Plots::millis),
                     null);
@@ -182,7 +203,7 @@ final class Plots {
         along(
                 "latency" + (statistic.equals(LatencyStatistic.P50) ? "" : "-" + statistic.key()) + file,
                 "Decision latency, " + statistic.name() + " of all instances" + of + caveat,
-                "ms",
+                Quantity.LATENCY,
                 lines,
                 setting -> setting.latencies().map(pool -> millis(pool.interval(statistic))),
                 null);
@@ -201,11 +222,11 @@ final class Plots {
     private void along(
             String file,
             String title,
-            String unit,
+            Quantity quantity,
             Map<String, List<SettingSummary>> lines,
             Function<SettingSummary, Optional<Interval>> figure,
             Double top) {
-        Plot plot = plot(title, unit);
+        Plot plot = plot(title, quantity);
         if (top != null) {
             plot.upTo(top);
         } else if (spread(lines, figure) > 30) {
@@ -217,9 +238,12 @@ final class Plots {
         plots.put(file, plot);
     }
 
-    private Plot plot(String title, String unit) {
+    private Plot plot(String title, Quantity quantity) {
         boolean time = numeric && xs.stream().anyMatch(text -> text.matches(".*[sm]"));
-        Plot plot = new Plot(title, x.word() + (time ? " in ms" : ""), unit);
+        Plot plot = new Plot(title, x.word() + (time ? " in ms" : ""), quantity.column).namingY(quantity.axis);
+        if (x == Key.N) {
+            plot.namingX("number of processes, n");
+        }
         if (!numeric) {
             return plot.over(xs);
         }
@@ -279,7 +303,7 @@ final class Plots {
         for (Map.Entry<String, List<SettingSummary>> line : lines.entrySet()) {
             number++;
             String what = of + (line.getKey().isEmpty() ? "" : " · " + line.getKey());
-            Plot plot = plot("Part of the rounds in which a predicate held" + what, "part")
+            Plot plot = plot("Part of the rounds in which a predicate held" + what, Quantity.HELD)
                     .upTo(1);
             Metric.PREDICATES.forEach((metric, name) -> plot.line(
                     name, points(line.getValue(), setting -> setting.proportion(metric, Metric.ROUNDS_SEEN))));
@@ -294,10 +318,13 @@ final class Plots {
             number++;
             String what = of + (line.getKey().isEmpty() ? "" : " · " + line.getKey());
             Plot tail = new Plot("The tail of decision latencies" + what, "ms", "part that takes longer")
+                    .namingX(Quantity.LATENCY.axis)
                     .logarithmicX()
                     .logarithmicY()
                     .inSteps();
             Plot plot = new Plot("Distribution of decision latencies" + what, "ms", "part of the instances")
+                    .namingX(Quantity.LATENCY.axis)
+                    .namingY("part decided by then")
                     .inSteps()
                     .logarithmicX()
                     .upTo(1);

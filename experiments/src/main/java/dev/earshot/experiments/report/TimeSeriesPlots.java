@@ -18,9 +18,13 @@ final class TimeSeriesPlots {
 
     /** The plots, by the names of their files without endings. */
     static Map<String, Plot> of(Summary summary) {
-        Plot latency = plot("Mean latency, by the time of the proposal", "ms").logarithmicY();
-        Plot throughput = plot("Throughput over time", "decisions/s");
-        Plot timeout = plot("Mean timeout that rounds were given", "ms").logarithmicY();
+        Plot latency = plot("Mean latency, by the time of the proposal", "ms")
+                .namingY("latency in ms")
+                .logarithmicY();
+        Plot throughput = plot("Throughput over time", "decisions/s").namingY("throughput in decisions/s");
+        Plot timeout = plot("Mean timeout that rounds were given", "ms")
+                .namingY("timeout in ms")
+                .logarithmicY();
         for (SettingSummary setting : summary.settings()) {
             List<TimeSeries> runs = setting.runs().stream()
                     .flatMap(run -> run.measured().series().stream())

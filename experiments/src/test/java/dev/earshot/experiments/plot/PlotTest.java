@@ -171,4 +171,18 @@ class PlotTest {
                 ? new Rectangle2D.Double(x - 0.8 * size, y + before - width, size, width)
                 : new Rectangle2D.Double(x - before, y - 0.8 * size, width, size);
     }
+
+    @Test
+    void a_drawing_names_its_quantity_and_what_differs_while_the_csv_keeps_its_columns() {
+        List<Plot.Point> points = List.of(new Plot.Point(1, 2));
+        Plot plot = new Plot("t", "x", "ms")
+                .namingY("latency in ms")
+                .line("n=3, timeout=backoff(5ms, cap=1s), loss=0", points)
+                .line("n=3, timeout=backoff(9ms, cap=1s), loss=0", points);
+
+        assertThat(plot.svg())
+                .contains(">latency in ms", ">timeout=backoff(5ms, cap=1s)<")
+                .doesNotContain("n=3", "loss=0");
+        assertThat(plot.csv()).startsWith("panel,line,x,ms,low,high\n,\"n=3, timeout=");
+    }
 }
