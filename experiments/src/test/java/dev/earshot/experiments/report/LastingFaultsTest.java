@@ -32,8 +32,9 @@ class LastingFaultsTest {
 
     private Path study(String faults, String timeout, int runs) throws InterruptedException {
         Path out = folder.resolve(timeout);
-        String text = "protocol: ToyLastVoting\ninstances: 20\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: "
-                + runs + "\ntimeout: " + timeout + "\n" + faults.replace("; ", "\n") + "\n";
+        String text =
+                "protocol: ToyLastVoting\ninstances: 20\nlimit: 10s\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: "
+                        + runs + "\ntimeout: " + timeout + "\n" + faults.replace("; ", "\n") + "\n";
         ExperimentRunner.run(Toys.read(text), out, 1, (done, all, earlier) -> {});
         return out;
     }
@@ -62,14 +63,14 @@ class LastingFaultsTest {
             strings = {
                 "crash: random(every 15s, lasting 10s)",
                 "crash: random(every 15s, lasting 10s); load: rate(50/s)",
-                "pause: random(every 15s, lasting 1s)",
-                "partition: random(every 10s, lasting 1s)",
+                "pause: random(every 5s, lasting 50ms)",
+                "partition: random(every 1s, lasting 100ms)",
                 "change-at: uniform(0ms, 10s); later-loss: 0.2",
-                "loss: bursts(0.01, length 200)",
-                "loss: gilbert-elliott(to-bad 0.0001, to-good 0.01, good 0, bad 0.8)",
+                "loss: bursts(0.1, length 50)",
+                "loss: gilbert-elliott(to-bad 0.002, to-good 0.05, good 0, bad 0.8)",
                 "loss: 0.002",
                 "delay: pareto(scale 3ms, shape 2)",
-                "bandwidth: link(150/s, queue 3); load: rate(20/s)",
+                "bandwidth: link(400/s, queue 1); load: rate(20/s)",
                 "adversary: coordinator(cut, phases 1)",
                 "compute: 1ms; clocks: drift(0.1); start: spread(10ms)"
             })
@@ -83,9 +84,9 @@ class LastingFaultsTest {
             Map<Criterion, CostRatio> truth = whole.ratios(whole.settings().get(0));
             boolean isMeanWorse = truth.get(Criterion.MEAN).estimate() > 1 + TOLERANCE;
             boolean isAnyWorse = truth.values().stream().anyMatch(ratio -> ratio.estimate() > 1 + TOLERANCE);
-            for (int trial = 0; trial < 30; trial++) {
+            for (int trial = 0; trial < 24; trial++) {
                 long seed = random.nextLong();
-                int runs = trial % 3 == 0 ? 60 : 20;
+                int runs = trial % 3 == 0 ? 150 : 20;
                 Comparison some = compare(sample(pair.get(0), runs, seed), sample(pair.get(1), runs, seed));
                 boolean worse = !some.regressions(TOLERANCE).isEmpty();
                 if (worse || some.undecided(TOLERANCE).isEmpty()) {
@@ -95,7 +96,8 @@ class LastingFaultsTest {
             }
         }
 
-        System.out.println(faults + ": " + wrong + " of " + confident + " confident answers are wrong, of 60");
+        System.out.println(faults + ": " + wrong + " of " + confident + " confident answers are wrong, of 48");
+        assertThat(confident).isPositive();
         assertThat(wrong).as("wrong among %d", confident).isLessThanOrEqualTo(confident / 20);
     }
 
