@@ -147,11 +147,7 @@ public enum Key {
             "default",
             "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser"),
     /** Which rules the runtime follows. */
-    RULES(
-            "rules",
-            "The rules that the runtime follows",
-            RuleSet.DEFAULT.row(),
-            "those of a release, 0.5, 0.6 or 0.7, or plain for rounds without help; single rules are switched as in 0.6 - fallback or plain + telling"),
+    RULES("rules", "The rules that the runtime follows", RuleSet.DEFAULT.row(), RuleSet.FORMS),
     /** For how long instances are proposed. */
     DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s"),
     /** Which part of the instances is monitored. */

@@ -2,7 +2,9 @@ package dev.earshot.runtime.notation;
 
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
+import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.UnknownFormException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,6 +50,16 @@ public final class Policies {
      */
     public static String defaultTimeout() {
         return "elastic(100ms, factor 2, cap 2s)";
+    }
+
+    /**
+     * The policy under other rules of the runtime: those of a release, such as {@code 0.7}, or {@code plain}, with single
+     * rules switched as in {@code 0.7 - window - memory}. The rules belong to the policy's timeouts, so set those first.
+     *
+     * @since 0.7.0
+     */
+    public static RoundPolicy withRules(RoundPolicy policy, String rules) {
+        return RuleSet.parse(rules).over(policy);
     }
 
     /** How long rounds stay open, in one of the forms of {@link #TIMEOUTS}. */

@@ -54,18 +54,25 @@ public record RuleSet(String row, int switches) {
     /** The rules of a policy that names none. */
     public static final RuleSet DEFAULT = RELEASE_0_6;
 
+    /** The forms of rules, for messages. */
+    public static final String FORMS =
+            "those of a release, 0.5, 0.6 or 0.7, or plain for rounds without help; single rules"
+                    + " are switched as in 0.6 - fallback or plain + telling";
+
     /** A sign and the word after it. The hyphen within a word is no sign. */
     private static final Pattern CHANGE = Pattern.compile("\\G\\s*([+-])\\s*([a-z]+(?:-[a-z]+)*)");
 
     /** The rules under which the policy runs. */
     public static RuleSet of(RoundPolicy policy) {
-        TimeoutPolicy timeouts =
-                policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
-        return timeouts instanceof RuledTimeouts ruled ? ruled.rules() : DEFAULT;
+        return timeoutsOf(policy) instanceof RuledTimeouts ruled ? ruled.rules() : DEFAULT;
+    }
+
+    private static TimeoutPolicy timeoutsOf(RoundPolicy policy) {
+        return policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
     }
 
     /**
-     * Reads the name of a row, and changes to it, as in {@code 0.6 - fallback - quiet} or {@code 0.5 + fallback}.
+     * Reads the name of a row, and changes to it, as in {@code 0.7 - window - quiet} or {@code 0.5 + fallback}.
      *
      * @throws IllegalArgumentException if there is no such row or rule
      */
@@ -120,6 +127,12 @@ public record RuleSet(String row, int switches) {
     /** These rules, with some switched off. */
     public RuleSet without(RuntimeRule... rules) {
         return new RuleSet(row, switches & ~bits(rules));
+    }
+
+    /** The policy, under these rules in place of its own. */
+    public RoundPolicy over(RoundPolicy policy) {
+        TimeoutPolicy timeouts = timeoutsOf(policy);
+        return policy.withTimeouts(over(timeouts instanceof RuledTimeouts ruled ? ruled.timeouts() : timeouts));
     }
 
     /** The timeouts, which make a policy run under these rules. */

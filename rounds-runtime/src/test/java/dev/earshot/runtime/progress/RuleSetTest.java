@@ -6,6 +6,7 @@ import static dev.earshot.runtime.progress.RuntimeRule.QUIET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
@@ -60,5 +61,14 @@ class RuleSetTest {
         assertThat(RuleSet.of(plain.withSynchroniser(process -> Synchroniser.broadcast())))
                 .isEqualTo(RuleSet.PLAIN);
         assertThat(RuleSet.of(RoundPolicy.of(TimeoutPolicy.never()))).isEqualTo(RuleSet.DEFAULT);
+    }
+
+    @Test
+    void other_rules_replace_those_of_a_policy() {
+        RoundPolicy policy = RoundPolicy.of(TimeoutPolicy.never());
+        RoundPolicy other = Policies.withRules(policy, "0.7 - window");
+
+        assertThat(RuleSet.of(other)).isEqualTo(RuleSet.RELEASE_0_7.without(RuntimeRule.WINDOW));
+        assertThat(Policies.withRules(other, RuleSet.DEFAULT.row())).isEqualTo(policy);
     }
 }

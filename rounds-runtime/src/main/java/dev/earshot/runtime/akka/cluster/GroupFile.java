@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.wire.Endpoint;
@@ -93,7 +94,8 @@ final class GroupFile {
                         ? Optional.of(within("tls", "authority", "certificate", "key", "store", "password")
                                 .keys(GroupConfig.holders(members.size())))
                         : Optional.empty(),
-                within("policy", "timeout", "close", "catch-up", "synchronous").policy(),
+                within("policy", "timeout", "close", "catch-up", "rules", "synchronous")
+                        .policy(),
                 number("groups", 1, MAX_GROUPS),
                 number("most-instances", 1 << 12, MAX_INSTANCES),
                 number("results", 1 << 14, MAX_RESULTS));
@@ -206,10 +208,12 @@ final class GroupFile {
     }
 
     private RoundPolicy policy() {
-        RoundPolicy policy = RoundPolicy.of(
+        RoundPolicy closing = RoundPolicy.of(
                         notation("timeout", Policies.defaultTimeout(), Policies::timeout, Policies.TIMEOUTS))
                 .withClosing(notation("close", "enough", Policies::closing, Policies.CLOSINGS))
                 .withCatchUp(notation("catch-up", "swift", Policies::catchUp, "swift, " + Policies.CATCH_UPS));
+        RoundPolicy policy = notation("rules", RuleSet.DEFAULT.row(), RuleSet::parse, RuleSet.FORMS)
+                .over(closing);
         return section.hasPath("synchronous") && section.getBoolean("synchronous")
                 ? policy.acknowledgingSynchrony()
                 : policy;

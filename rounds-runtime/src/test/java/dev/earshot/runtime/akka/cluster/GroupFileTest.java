@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.wire.Endpoint;
 import java.io.IOException;
@@ -70,6 +72,15 @@ class GroupFileTest {
         assertThat(read("journal = true").journal()).contains(folder.resolve("journal"));
         assertThat(read("journal = ./off").journal()).contains(folder.resolve("./off"));
         assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void a_policy_names_its_rules() throws IOException {
+        assertThat(RuleSet.of(read("").policy())).isEqualTo(RuleSet.DEFAULT);
+        assertThat(RuleSet.of(read("policy.rules = \"0.7 - memory\"").policy()))
+                .isEqualTo(RuleSet.RELEASE_0_7.without(RuntimeRule.MEMORY));
+        assertThat(RuleSet.of(read("policy.rules = 0.7").policy())).isEqualTo(RuleSet.RELEASE_0_7);
+        refused("policy.rules = \"0.7 - windows\"", "there is no rule 'windows'");
     }
 
     @Test
