@@ -60,11 +60,11 @@ class OnePaceTest {
                 "clocks: p4 10",
                 "timeout: elastic(100ms, 2, 2s) + p4 100ms"
             })
-    void one_process_delays_the_others_by_at_most_about_twice_what_its_crash_would(String quirk) {
+    void one_process_delays_the_others_by_at_most_twice_what_its_crash_would(String quirk) {
         double crashed = secondsOfFour(run("LastVoting", 5, "0.7", "delay: 400ms", "crash: p4"));
 
         assertThat(secondsOfFour(run("LastVoting", 5, "0.7", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
-                .isLessThan(2.2 * crashed);
+                .isLessThanOrEqualTo(2 * crashed);
         assertThat(secondsOfFour(run("LastVoting", 5, "0.6", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
                 .isInfinite();
     }
@@ -77,6 +77,24 @@ class OnePaceTest {
                 .isInfinite();
         assertThat(secondsOfFour(run("LastVoting", 5, "0.7", "delay: 300ms", "clocks: p4 100", "limit: 6s")))
                 .isFinite();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LastVoting", "OneThirdRule"})
+    void a_fast_clock_does_not_rush_quick_rounds_either(String algorithm) {
+        String[] fast = {"delay: 40ms", "clocks: p4 100", "limit: 400ms"};
+
+        assertThat(secondsOfFour(run(algorithm, 5, "0.7", fast))).isLessThan(0.2);
+        assertThat(secondsOfFour(run(algorithm, 5, "0.7 - majority-pace", fast)))
+                .isInfinite();
+    }
+
+    @Test
+    void a_process_that_is_back_need_not_wait_for_a_repeat() {
+        String[] lines = {"delay: 1ms", "crash: p1 + p3@0ms..20s", "journal: 1ms", "limit: 20400ms"};
+
+        assertThat(run("OneThirdRule", 4, "0.7", lines).isDecided()).isTrue();
+        assertThat(run("OneThirdRule", 4, "0.7 - grace", lines).isDecided()).isFalse();
     }
 
     @Test

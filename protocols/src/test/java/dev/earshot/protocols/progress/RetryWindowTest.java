@@ -98,10 +98,10 @@ class RetryWindowTest {
                 LoadedGroup.of(setting("LastVoting", 5, condition, "partition: p0 p2 | p1 p3@0s..3s", "rules: 0.7"));
 
         group.load(100);
-        group.runUntil(10);
+        group.runUntil(6);
 
         assertThat(group.open()).isGreaterThan(400);
-        assertThat(group.runUntil(() -> group.open() < 400, 120)).isTrue();
+        assertThat(group.runUntil(() -> group.open() < 400, 30)).isTrue();
     }
 
     private static SeparateMembers<?> three(SeparateMembers.Network network) {

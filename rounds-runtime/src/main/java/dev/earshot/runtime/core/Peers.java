@@ -115,6 +115,20 @@ final class Peers implements PeerRounds {
         return false;
     }
 
+    /** The highest round in which any was heard to be; -1 for none. */
+    int highest() {
+        int highest = -1;
+        for (int q = 0; q < n; q++) {
+            highest = Math.max(highest, reached(q));
+        }
+        return highest;
+    }
+
+    /** Whether a majority, with this process, was last heard of in the round or in the one before. */
+    boolean isMajorityAround(int round) {
+        return 2 * (1 + countIn(Math.max(0, round - 1)) - countIn(round + 1)) > n;
+    }
+
     boolean isAnyHeard() {
         return Arrays.stream(heard).anyMatch(it -> it != 0);
     }

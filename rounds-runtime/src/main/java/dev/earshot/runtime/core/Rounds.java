@@ -5,6 +5,7 @@ import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.AttemptClock;
+import dev.earshot.runtime.progress.HastyProcesses;
 import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.RuntimeRule;
@@ -77,6 +78,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private ProgressState pace;
 
     final AttemptClock attempt = new AttemptClock();
+    /** Null unless some process is hasty, and the instance has not fallen back. */
+    private HastyProcesses hasty;
     /** Whether another process has fallen back, or earlier instances have had to. */
     private boolean isCalled;
     /** How long earlier instances have had to wait in a round; usually 0. */
@@ -89,6 +92,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Whether its timeouts were held after it had begun. */
     private boolean isInterrupted;
 
+    private boolean wasHeld;
     private boolean lingersLonger;
 
     long startedAt;
@@ -154,6 +158,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         pacing = null;
         pace = null;
         swift = null;
+        hasty = null;
         isDormant = false;
         isCalled = false;
         running = NONE;
@@ -212,6 +217,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         attempt.start(now);
         lingersLonger = false;
         isInterrupted = false;
+        wasHeld = false;
         if (context.memory != null) {
             leastWait = context.memory.leastWait();
             isCalled = context.memory.isHurried() && !waits();
@@ -251,11 +257,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /**
      * A synchronous algorithm needs equal timeouts. An instance that was interrupted or has fallen back may have waited
-     * for an outage.
+     * for an outage, and one that was held and has timed out may have waited for the timers of other members.
      */
     private boolean teachesPolicy() {
+        boolean mayHaveWaitedForPlace = wasHeld && timing.hasExpired();
         boolean isTaughtByMemory = context.memory != null && hasFallenBack();
-        return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !isTaughtByMemory;
+        return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !mayHaveWaitedForPlace && !isTaughtByMemory;
     }
 
     private boolean hasFallenBack() {
@@ -315,6 +322,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     void message(int from, int round, SenderStatus progress, Object payload) {
         boolean again = others.isIn(from, round);
         if (pace != null) {
+            if (pace.welcomes(from, round, now) && outbound.has(current)) {
+                repeatTo(from);
+            }
             pace.heard(from, round, !again, now);
         }
         if (context.memory != null) {
@@ -337,7 +347,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             pace.timedOutInto(from, round);
         }
         others.isIn(from, round);
-        others.raiseTarget(round);
+        follow(from, round, round > current);
         wake(progress, round);
         settle();
     }
@@ -388,7 +398,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void ahead(int from, int round, SenderStatus progress, Object payload) {
-        others.raiseTarget(round);
+        follow(from, round, round - current > SwiftPacer.LAG);
         if (later == null) {
             later = new LaterRounds(context.n, context.policy.ahead());
         }
@@ -409,6 +419,35 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             // the leap did not get there
             context.counters.early++;
         }
+    }
+
+    /** Another process is in this round, and may have got there in haste. */
+    private void follow(int from, int round, boolean isSudden) {
+        boolean isEarly = isSudden && !timing.hasExpired() && attempt.elapsed(now) < attempt.firstTimeout();
+        if ((isEarly || (round - current > 1 && others.isMajorityAround(current))) && mayIgnoreHaste()) {
+            hasty = hasty == null ? new HastyProcesses(context.n, context.self.index(), others) : hasty;
+            hasty.add(from);
+        }
+        others.raiseTarget(hasty == null ? round : targetWithoutHaste());
+    }
+
+    /** The others of a waiting algorithm, and liars, cannot run ahead; a process without timers must follow. */
+    private boolean mayIgnoreHaste() {
+        return context.blocks != null
+                && context.regime.has(RuntimeRule.MAJORITY_PACE)
+                && context.regime.liars() == 0
+                && !waits()
+                && !wasHeld
+                && !hasFallenBack()
+                && !afterwards.hasBegun();
+    }
+
+    private int targetWithoutHaste() {
+        if (mayIgnoreHaste()) {
+            return hasty.target(timing.hasExpired(), effects.suspected());
+        }
+        hasty = null;
+        return others.highest();
     }
 
     private void wake(SenderStatus progress, int round) {
@@ -452,6 +491,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return;
         }
         expired = true;
+        if (hasty != null) {
+            others.raiseTarget(targetWithoutHaste());
+        }
         if (pace != null) {
             pace.timedOut(round);
         }
@@ -475,12 +517,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (status == Status.RUNNING && current == round) {
             for (int q = 0; q < context.n; q++) {
                 if (q != context.self.index() && pace.repeatsTo(q)) {
-                    context.counters.repeated++;
-                    effects.send(q, round, afterwards.progress(round), outbound.to(q));
+                    repeatTo(q);
                 }
             }
             effects.setTimer(round, pace.interval(timeout, now));
         }
+    }
+
+    private void repeatTo(int process) {
+        context.counters.repeated++;
+        effects.send(process, current, afterwards.progress(current), outbound.to(process));
     }
 
     /** A process that learns a result leaves, which a synchronous algorithm would take for one more crash. */
@@ -563,6 +609,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     void hold() {
         attempt.hold(now);
         isInterrupted |= !isDormant;
+        wasHeld = true;
         leastWait = 0;
         effects.helped(RuntimeRule.WINDOW);
         effects.setTimer(current, HELD);
@@ -677,19 +724,19 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         int quickLeft = context.quick;
         while (status == Status.RUNNING && !isDormant) {
             Cause cause = reasonToClose();
-            boolean hasty = cause == null && suspects && waitsInVain();
-            if (cause == null && !hasty) {
+            boolean isInVain = cause == null && suspects && waitsInVain();
+            if (cause == null && !isInVain) {
                 break;
             }
             if (left-- == 0 || (cause == Cause.ENOUGH || isEarly(cause)) && quickLeft-- == 0) {
                 context.counters.throttled++;
                 break;
             }
-            if (hasty) {
+            if (isInVain) {
                 context.hastened++;
                 quickLeft = context.quick;
             }
-            close(hasty ? Cause.ENOUGH : cause);
+            close(isInVain ? Cause.ENOUGH : cause);
             if (status == Status.RUNNING) {
                 open();
             }

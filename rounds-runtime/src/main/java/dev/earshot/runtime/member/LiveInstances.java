@@ -143,6 +143,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     void timedOut(LiveInstance<P> it) {
         if (hasWindow && it.result == null) {
+            if (window.putsOffTimeout(it)) {
+                return;
+            }
             window.timerRanOut(it);
             if (!it.machine.isRunning()) {
                 // it has lost and regained its place, and ended in that

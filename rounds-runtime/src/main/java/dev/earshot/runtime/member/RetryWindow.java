@@ -1,5 +1,6 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.RoundProcess;
@@ -37,9 +38,18 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
         int turns;
         boolean isAlone;
+        long placedAt;
+        /** When it got its place, or its first timeout was last put off. */
+        long timedFrom;
+        /** Whether it has sent nothing before there was a bound. */
+        final boolean isNew;
+
         long decidedAt = Long.MAX_VALUE;
 
-        Contender(LiveInstance<P> live) {
+        Contender(LiveInstance<P> live, long now) {
+            this.isNew = live.machine.attempt().elapsed(now) == 0;
+            this.placedAt = now;
+            this.timedFrom = now;
             this.live = live;
             this.position = live.number;
         }
@@ -66,6 +76,10 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private long lastWait;
 
     private long waitBefore;
+    /** The instance that was decided last, and whether it has needed a timeout. */
+    private long lastDecided = Long.MIN_VALUE;
+
+    private boolean needsTimeouts;
     /** The highest number of any contender. */
     private long highest;
     /** How many contenders have taken too long. */
@@ -85,6 +99,27 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** Whether a new instance has to wait. */
     boolean isFull() {
         return isBounded && placed.size() >= size.places();
+    }
+
+    /**
+     * The timer of an undecided instance has run out. Returns whether it was set anew, because the instance is only
+     * queued behind earlier ones, or waits for its place at other members. A timeout would spoil its first phase.
+     */
+    boolean putsOffTimeout(LiveInstance<P> it) {
+        Contender<P> contender = isBounded ? contenders.get(it) : null;
+        if (contender == null
+                || !contender.isNew
+                || it.machine.expiredTimeouts() > 0
+                || it.number < lastDecided
+                || turn.lastResultAt() <= contender.timedFrom
+                || needsTimeouts) {
+            return false;
+        }
+        long now = turn.clock();
+        contender.timedFrom = now;
+        it.machine.attempt().restart(now);
+        turn.setTimerAnew(it, Math.max(it.machine.attempt().firstTimeout(), now - contender.placedAt));
+        return true;
     }
 
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
@@ -141,6 +176,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private void beginBound(LiveInstance<P> it) {
         isBounded = true;
         lastWait = 0;
+        size.begin(turn.leastWait());
         all.get().stream().filter(other -> other.result == null).forEach(this::enter);
         if (!isRecent(turn.lastResultAt(), it) && size.isOverdue(turn.clock())) {
             size.reset();
@@ -156,7 +192,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     }
 
     private void enter(LiveInstance<P> it) {
-        Contender<P> contender = new Contender<>(it);
+        Contender<P> contender = new Contender<>(it, turn.clock());
         highest = contenders.isEmpty() ? it.number : Math.max(highest, it.number);
         contenders.put(it, contender);
         (it.machine.attempt().isHeld() ? waiting : placed).add(contender);
@@ -180,6 +216,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     void update(LiveInstance<P> it) {
         Contender<P> contender = contenders.get(it);
         if (it.result != null || it.machine.hasEnded()) {
+
             if (contender != null) {
                 contender.decidedAt = Math.min(contender.decidedAt, turn.clock());
             }
@@ -214,17 +251,30 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         slow -= it.isSlow ? 1 : 0;
         boolean hadPlace = placed.remove(contender);
         waiting.remove(contender);
+        if (it.result != null) {
+            lastDecided = it.number;
+            needsTimeouts = it.machine.expiredTimeouts() > 0;
+        }
         if (it.result != null && hadPlace) {
-            waitBefore = lastWait;
-            lastWait = it.machine.attempt().messageNanos();
-            long forLaggards = turn.clock() - Math.min(turn.clock(), contender.decidedAt);
-            size.waited(lastWait + forLaggards, it.machine.attempt().firstTimeout());
+            measure(contender);
         }
         if (waiting.isEmpty() || (size.places() == WindowSize.FEWEST && placed.size() > WindowSize.FEWEST)) {
             size.interrupt();
         } else if (it.result != null) {
             size.decided(turn.clock());
         }
+    }
+
+    private void measure(Contender<P> decided) {
+        AttemptClock attempt = decided.live.machine.attempt();
+        waitBefore = lastWait;
+        lastWait = attempt.messageNanos();
+        long forLaggards = turn.clock() - Math.min(turn.clock(), decided.decidedAt);
+        size.measured(
+                turn.clock() - decided.placedAt,
+                attempt.meanWait() + forLaggards,
+                attempt.firstTimeout(),
+                decided.isNew);
     }
 
     /** Gives the places to the instances of the lowest ranks, and ends the bound if it is not needed. */
@@ -273,10 +323,19 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (hasInterrupted && first.live.machine.isDormant()) {
             // those before it had lost messages, and needed timeouts
             hasInterrupted = false;
-            size.reset();
+            if (!size.isNetworkSlow()) {
+                size.reset();
+            }
+        }
+        if (!first.isNew && first.turns == 0 && !first.isAlone) {
+            // it has spent its time in the outage
+            first.live.machine.attempt().restart(turn.clock());
         }
         placed.add(first);
-        turn.of(first.live).releaseTimeouts(2 * Math.min(lastWait, waitBefore), turn.clock());
+        first.placedAt = turn.clock();
+        first.timedFrom = turn.clock();
+
+        turn.of(first.live).releaseTimeouts(needsTimeouts ? 0 : 2 * Math.min(lastWait, waitBefore), turn.clock());
         afterEvent.accept(first.live);
     }
 

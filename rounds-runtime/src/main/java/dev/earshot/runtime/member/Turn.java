@@ -32,6 +32,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long clock;
     private long lastResultAt = Long.MIN_VALUE;
     private long lastQuickResultAt = Long.MIN_VALUE;
+    private long leastWait;
     private long leastTimeout;
     private boolean unsynced;
     private PidSet suspected = PidSet.empty();
@@ -99,6 +100,11 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         return lastQuickResultAt;
     }
 
+    /** The least mean wait of the rounds of such an instance; 0 if there was none. */
+    long leastWait() {
+        return leastWait;
+    }
+
     /** The least first timeout of the instances that have a result; 0 if none has had one. */
     long leastTimeout() {
         return leastTimeout;
@@ -110,6 +116,10 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         lastResultAt = clock;
         if (!current.machine.attempt().hasTakenTooLong(clock)) {
             lastQuickResultAt = clock;
+            long wait = current.machine.attempt().meanWait();
+            if (wait > 0 && (leastWait == 0 || wait < leastWait)) {
+                leastWait = wait;
+            }
         }
     }
 
@@ -119,6 +129,11 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     RoundMachine<P> of(LiveInstance<P> it) {
         current = it;
         return it.machine;
+    }
+
+    /** The timer of the instance has run out, and runs again without its machine noticing. */
+    void setTimerAnew(LiveInstance<P> it, long nanos) {
+        deadlines.set(it, now + environment.duration(nanos));
     }
 
     /** Whether the journal has got changes since its last sync. */

@@ -56,7 +56,8 @@ final class MajorityPace {
                 .map(q -> q == self ? round : others.reached(q))
                 .sorted()
                 .toArray();
-        int place = Math.min(n / 2, rounds.length - 1);
+        // without a majority there is nobody to meet, and those that seem silent may only be slow
+        int place = n / 2 < rounds.length ? n / 2 : 0;
         while (round - behindSince >= patience && rounds[place] <= round + 1 && place + 1 < rounds.length) {
             place++;
         }

@@ -196,6 +196,11 @@ public final class ProgressState {
         return timing instanceof TimedFallback fallback && fallback.repeatsTo(process);
     }
 
+    /** Whether a message of this round shows that its sender is back, and has probably missed the current one. */
+    public boolean welcomes(int process, int round, long now) {
+        return timing instanceof TimedFallback fallback && fallback.welcomes(process, round, now);
+    }
+
     /** Whether the others have left the current timed round behind. */
     public boolean isOvertaken(long now) {
         return timing != null && timing.isOvertaken(now);

@@ -55,6 +55,10 @@ final class SilenceDetector {
                 || (now - heardAt[process]) / TIMEOUTS >= timeout;
     }
 
+    boolean isHeardSince(int process, long time) {
+        return heardAt[process] > time;
+    }
+
     /** A message of the round came. */
     void heard(int from, int round, long now) {
         if (missedRound[from] >= 0) {

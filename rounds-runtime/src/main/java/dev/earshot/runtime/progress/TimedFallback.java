@@ -155,6 +155,12 @@ final class TimedFallback implements TimedRounds {
                         && !mayBeUnderWay());
     }
 
+    /** A waiting algorithm already sends a process the rounds that it asks for. */
+    boolean welcomes(int process, int number, long now) {
+        boolean isLeftBehind = timers > 0 && number < round - 1 && !silence.isHeardSince(process, openedAt);
+        return regime.has(RuntimeRule.GRACE) && kept == 0 && (isLeftBehind || silence.isSilent(process, now));
+    }
+
     /** A message may take half of the timeout, unless an earlier round has shown that the network is faster. */
     private boolean mayBeUnderWay() {
         return regime.has(RuntimeRule.LATE_REPEATS)

@@ -15,7 +15,7 @@ class WindowSizeTest {
         for (int i = 0; i < count; i++) {
             long latency = Math.max(latencyMillis, size.places()) * MILLISECOND;
             now += latency / size.places();
-            size.waited(latency, MILLISECOND);
+            size.measured(latency, latency / 4, MILLISECOND, true);
             size.decided(now);
         }
     }
@@ -32,6 +32,15 @@ class WindowSizeTest {
         decide(2_000, 1);
 
         assertThat(size.places()).isEqualTo(2 * WindowSize.FEWEST);
+    }
+
+    @Test
+    void on_a_slow_network_it_needs_few_steps() {
+        while (size.places() < 500) {
+            decide(1, 1_200);
+        }
+
+        assertThat(now).isLessThan(5 * 1_200 * MILLISECOND);
     }
 
     @Test
