@@ -39,7 +39,7 @@ verified() {
   local pid line
   # without job control, a process in the background ignores Ctrl-C
   set -m
-  (ulimit -t "$seconds" && exec "$this" verify "$1" --classpath "$work/classes" --no-cache --out "$work/out") \
+  (ulimit -t "$seconds" && exec "$this" verify "$1" --classpath "$work/classes" --no-cache --verbose --out "$work/out") \
     >"$reports/$1.txt" 2>"$work/progress" &
   pid=$!
   set +m

@@ -12,6 +12,8 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.report.EarlyRefutation;
 import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.ReportStyle;
+import dev.earshot.verifier.report.TerminalReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -83,7 +85,7 @@ final class Rehearsal {
         public void firstRefutation(ClaimReport claim) {
             EarlyRefutation early = new EarlyRefutation(protocol.name(), claim);
             ItfWriter.write(protocol, early.run());
-            early.text(Replays.none());
+            new TerminalReport(ReportStyle.SHORT, Replays.none()).of(early);
             verifier.cancel();
         }
     }

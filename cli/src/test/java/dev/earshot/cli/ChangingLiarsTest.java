@@ -116,6 +116,7 @@ class ChangingLiarsTest {
         Ran ran = Ran.in(folder, (command + " " + MovingLiar.class.getName()).split(" "));
 
         assertThat(ran.out())
+                .containsPattern("  p[01] lies in round \\d; p[01] lies in round \\d\n")
                 .containsOnlyOnce("  note: p0 and p1 lie in this run, and f = 1: at-most-liars(f) lets the liars change"
                         + " between rounds; for fixed liars assume onlyFirstLie(f)\n");
         assertThat(ran.exit()).isEqualTo(1);

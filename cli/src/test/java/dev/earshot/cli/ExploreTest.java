@@ -31,7 +31,9 @@ class ExploreTest {
                 .contains("  undecided: only 4 rounds were checked, because output() may read the phase")
                 .contains("RESULT holds=0 not_refuted=1 refuted=0 ");
         assertThat(unasked.exit()).isEqualTo(2);
-        assertThat(asked.out()).contains("  holds       definedness\n").contains("RESULT holds=1 not_refuted=0 ");
+        assertThat(asked.out())
+                .contains("  holds       definedness (in the first 4 rounds)\n")
+                .contains("RESULT holds=1 not_refuted=0 ");
         assertThat(asked.exit()).isZero();
     }
 

@@ -55,8 +55,9 @@ class FailureTextTest {
         assertThat(verified(
                         claim
                                 + "spec.invariant(\"two\", g -> g.forAll(p -> p.x < 3)); spec.invariant(\"one\", g -> g.forAll(p -> p.x < 2));",
-                        ""))
+                        " --verbose"))
                 .contains(claim.indent(4) + "  false part", ", where the count is 1 ")
+                .contains("executed\n  first bad assignment: p0 sets x=2 in round 2   Clock.java:9\n")
                 .contains("x=2\n  ^ the first invariant breaks here: \"one\"   Clock.java:16\n  3 Tick")
                 .containsPattern("replay:  ./earshot replay (.*)\n  view:    ./earshot ui \\1\n\n");
     }
@@ -72,7 +73,8 @@ class FailureTextTest {
         String claim = "spec.invariant(\"three\", g -> g.forAll(p -> p.x <= 3));";
 
         assertThat(verified(claim, "")).contains("PROVED").doesNotContain("note: explored", "branches of send");
-        assertThat(verified(claim, " --verbose")).contains("note: explored", "branches of send");
+        assertThat(verified(claim, " --verbose"))
+                .contains("note: explored", "branches of send", "left something out: no second solver was named");
         assertThat(verified(claim, " --format json")).contains("branches of send");
     }
 }

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,27 @@ class ProgressTest {
                 REFUTED  agreement
                 10 s, 7 of 200 Vote keeps: agreement
                 """);
+    }
+
+    @Test
+    void a_log_gets_no_line_that_repeats_the_one_before() {
+        try (ProgressBar progress = progress(false, true)) {
+            for (String status : List.of("proving", "proving", "proving", "checking")) {
+                progress.status(status);
+                after(5_000);
+                progress.still();
+            }
+        }
+
+        assertThat(shown()).isEqualTo("5 s, proving\n20 s, checking\n");
+    }
+
+    @Test
+    void a_line_for_logs_is_not_printed_on_a_terminal() {
+        progress(true, true).log("on a terminal");
+        progress(false, true).log("in a log");
+
+        assertThat(shown()).isEqualTo("in a log\n");
     }
 
     @Test

@@ -181,7 +181,7 @@ class VerifyTest {
         Ran ran = hasty(HASTY.substring(HASTY.indexOf("    static final class Claims")), "}\n");
 
         assertThat(Golden.hashless(timeless(ran.both()))).isEqualTo("""
-            Hasty   mine.Hasty   0 claims, 0 obligations, <time>, classes <hash>
+            Hasty   0 obligations, <time>, classes <hash>
 
             NOTHING CLAIMED  Hasty has no claims, so nothing was verified; give mine.Hasty a nested Specification
 

@@ -148,6 +148,25 @@ public final class ClaimAccounting {
                 .orElse("");
     }
 
+    /** Whether the claim is one of those that {@code Consensus} offers, such as validity. */
+    public static boolean isOfConsensus(Report report, ClaimReport claim) {
+        return ReportDetails.of(report)
+                .filter(known -> known.ofConsensus().contains(claim.name()))
+                .isPresent();
+    }
+
+    /** Whether {@code Consensus.claim} has added the claim for the proof of the others. */
+    public static boolean isLemmaOfConsensus(Report report, ClaimReport claim) {
+        return ReportDetails.of(report)
+                .filter(known -> known.lemmasOfConsensus().contains(claim.name()))
+                .isPresent();
+    }
+
+    /** Whether inference has found the claim, now or for a lemma file. Such a claim has no source file. */
+    public static boolean isInferred(ClaimReport claim) {
+        return claim.where().file().equals("inferred");
+    }
+
     /** What inference has contributed; empty if the verdicts are those from the stated invariants. */
     public static Optional<InferenceSummary> inferred(Report report) {
         return ReportDetails.of(report).flatMap(ReportDetails::inferred);

@@ -73,6 +73,19 @@ public record LivenessRequirements(
         return remarks;
     }
 
+    /** The remarks for a reader who has just seen the claim and its good rounds. */
+    public List<String> remarksBelowClaim() {
+        String subject = subject(claim);
+        return remarks().stream()
+                .map(remark -> remark.startsWith(subject) ? "they" + remark.substring(subject.length()) : remark)
+                .toList();
+    }
+
+    /** What the sentence on the good rounds of a claim begins with. */
+    public static String subject(String claim) {
+        return "the good rounds of \"" + claim + '"';
+    }
+
     /** The remarks and the warnings, as lines of a text report. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();

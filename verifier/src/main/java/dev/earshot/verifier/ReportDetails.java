@@ -18,6 +18,8 @@ import org.jspecify.annotations.NullMarked;
  * @param stated the claims that the author wrote
  * @param asked the selected claims; empty for all
  * @param rounds by claim, the rounds that it is limited to
+ * @param ofConsensus the claims that come from {@code Consensus}
+ * @param lemmasOfConsensus those of them that only serve the proof
  * @param nothingClaimed what to tell an author who claims nothing
  */
 @NullMarked
@@ -25,6 +27,8 @@ record ReportDetails(
         List<ClaimStatusTable.Entry> stated,
         Set<String> asked,
         Map<String, String> rounds,
+        Set<String> ofConsensus,
+        Set<String> lemmasOfConsensus,
         String nothingClaimed,
         Optional<InferenceSummary> inferred,
         List<LivenessRequirements> liveness) {
@@ -39,7 +43,15 @@ record ReportDetails(
                 new HashMap<>(inferred.map(InferenceSummary::rounds).orElse(Map.of()));
         stated.forEach(claim -> rounds.put(claim.name(), ClaimMessages.rounds(protocol.spec(), claim.name())));
         String nothingClaimed = stated.isEmpty() ? ClaimMessages.nothingClaimed(protocol) : "";
-        return new ReportDetails(stated, Set.copyOf(asked), rounds, nothingClaimed, inferred, List.copyOf(liveness));
+        return new ReportDetails(
+                stated,
+                Set.copyOf(asked),
+                rounds,
+                ConsensusClaims.all(protocol.spec()),
+                ConsensusClaims.lemmas(protocol.spec()),
+                nothingClaimed,
+                inferred,
+                List.copyOf(liveness));
     }
 
     /** Empty for a report that a program has put together. */

@@ -1,7 +1,9 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.session.VerificationScheduler;
@@ -59,6 +61,9 @@ public interface VerificationBackend {
 
     /** Runs the cross-checks for a proof of all claims that was made elsewhere, and tells whether it may be reported. */
     boolean admitsProofOfAll(Protocol<?> protocol, Setup setup, VerificationScheduler scheduler);
+
+    /** The line that last changes a state field, given by its index, in the last round of a schedule; if that is found. */
+    Optional<Place> lineOfAssignment(Protocol<?> protocol, Schedule schedule, Pid process, int field);
 
     /** The implementation in this module. */
     static VerificationBackend load() {

@@ -1,5 +1,6 @@
 package dev.earshot.cli.console;
 
+import dev.earshot.specs.diagram.RunTable;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Where a command reads and writes.
@@ -20,6 +22,7 @@ import java.util.function.LongSupplier;
  * @param live whether err is a terminal, on which a line may be rewritten
  * @param lines whether err gets a progress line every few seconds if it is not a terminal
  * @param coloured whether escape codes may colour out
+ * @param columns the width of out if it is a terminal, else 0
  * @param clock the time in nanoseconds, from any origin
  * @param folders that the command writes to
  */
@@ -31,8 +34,26 @@ public record Console(
         boolean live,
         boolean lines,
         boolean coloured,
+        int columns,
         LongSupplier clock,
         Folders folders) {
+    /** The width of a terminal that does not tell its own. */
+    private static final int USUAL_COLUMNS = 80;
+
+    /** A console whose lines may have any length. */
+    public Console(
+            Path directory,
+            Path caches,
+            PrintStream out,
+            PrintStream err,
+            boolean live,
+            boolean lines,
+            boolean coloured,
+            LongSupplier clock,
+            Folders folders) {
+        this(directory, caches, out, err, live, lines, coloured, 0, clock, folders);
+    }
+
     /** The console of this JVM; the launcher script says in system properties which streams are terminals. */
     public static Console ofProcess(Map<String, String> environment) {
         String noColour = environment.get("NO_COLOR");
@@ -45,8 +66,22 @@ public record Console(
                 Boolean.getBoolean("earshot.err.terminal") && !dumb,
                 true,
                 Boolean.getBoolean("earshot.out.terminal") && !dumb && (noColour == null || noColour.isEmpty()),
+                Boolean.getBoolean("earshot.out.terminal") ? columns(environment) : 0,
                 System::nanoTime,
                 new Folders());
+    }
+
+    private static int columns(Map<String, String> environment) {
+        return Stream.of(environment.getOrDefault("COLUMNS", ""), System.getProperty("earshot.columns", ""))
+                .filter(text -> text.matches("[1-9][0-9]{0,3}"))
+                .map(Integer::valueOf)
+                .findFirst()
+                .orElse(USUAL_COLUMNS);
+    }
+
+    /** How many columns the table of a run may take. */
+    public int tableWidth() {
+        return columns == 0 ? RunTable.WIDTH : columns;
     }
 
     /** A variable of this JVM's environment. */

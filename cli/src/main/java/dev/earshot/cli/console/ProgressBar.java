@@ -1,5 +1,6 @@
 package dev.earshot.cli.console;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -8,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ProgressBar implements AutoCloseable {
     private static final int WIDTH = 30;
-    /** So much fits on a line of any terminal. */
+    /** So much fits on a line of a terminal whose width is not known. */
     private static final int LINE = 79;
 
     private static final long QUIET = TimeUnit.MILLISECONDS.toNanos(500);
@@ -30,6 +31,8 @@ public final class ProgressBar implements AutoCloseable {
     private int shown;
     private String bar = "";
     private String last = "";
+    /** What the last line of a log has said, besides the time. */
+    private Optional<String> logged = Optional.empty();
 
     /**
      * Begins to show.
@@ -80,8 +83,9 @@ public final class ProgressBar implements AutoCloseable {
         String soFar = TimeUnit.NANOSECONDS.toSeconds(now - started) + " s" + (last.isEmpty() ? "" : ", " + last);
         if (now - next >= STILL && isDue()) {
             show(bar + soFar);
-        } else if (!console.live() && console.lines() && now - nextLine >= 0) {
+        } else if (!console.live() && console.lines() && now - nextLine >= 0 && !logged.equals(Optional.of(last))) {
             nextLine = now + PAUSE;
+            logged = Optional.of(last);
             print((last.isEmpty() ? what + ": " : "") + soFar + "\n");
         }
     }
@@ -91,6 +95,13 @@ public final class ProgressBar implements AutoCloseable {
         if (console.live() || console.lines()) {
             print((shown > 0 ? ERASE_LINE : "") + line + "\n");
             shown = 0;
+        }
+    }
+
+    /** Prints a line if progress goes to a log. A terminal has the one line that is rewritten instead. */
+    public synchronized void log(String line) {
+        if (!console.live()) {
+            say(line);
         }
     }
 
@@ -121,7 +132,8 @@ public final class ProgressBar implements AutoCloseable {
     }
 
     private void show(String line) {
-        String cut = line.length() > LINE ? line.substring(0, LINE - 1) + "\u2026" : line;
+        int most = console.columns() > 1 ? console.columns() - 1 : LINE;
+        String cut = line.length() > most ? line.substring(0, most - 1) + "\u2026" : line;
         print((cut.length() < shown ? ERASE_LINE : START_OF_LINE) + cut);
         shown = cut.length();
     }

@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.report.ChangingLiars;
 import dev.earshot.verifier.report.ClaimQuote;
+import dev.earshot.verifier.report.RunStory;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -56,7 +57,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
 
     /** The same with the table of heard-of sets, for simulations, whose output for a seed stays the same. */
     public String textOfSimulation() {
-        return withoutAdvice("executed", trace.table());
+        return withoutAdvice("executed", "", trace.table());
     }
 
     /**
@@ -66,10 +67,10 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
      * @param table the run, or a part of it
      */
     public String text(String how, String table) {
-        return withoutAdvice(how, table) + ChangingLiars.note(trace);
+        return withoutAdvice(how, RunStory.of(trace), table) + ChangingLiars.note(trace);
     }
 
-    private String withoutAdvice(String how, String table) {
+    private String withoutAdvice(String how, String story, String table) {
         Violation violation = violation();
         String done = violation.isIndeterminate() ? "in a run" : how;
         String place = violation.place();
@@ -80,7 +81,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 + trace.schedule().n() + ", "
                 + Words.count(trace.schedule().rounds().size(), "round")
                 + (shrunk ? " (shrunk)" : "") + ", " + done + "\n"
-                + (isFromInitialState() ? "" : "  the first state may be unreachable\n") + "  "
+                + (isFromInitialState() ? "" : "  the first state may be unreachable\n") + story + "  "
                 + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + ClaimQuote.of(trace) + table
                 + outside;
     }

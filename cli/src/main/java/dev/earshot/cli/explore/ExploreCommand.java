@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
@@ -285,7 +286,11 @@ public final class ExploreCommand implements Command {
                 throw Recordings.unwritable("the answer", file, e, "--out");
             }
         }
-        console.out().print(folder == null ? written : AnswerFormat.TEXT.write("explore", answer));
+        if (folder == null && form != Form.TEXT) {
+            console.out().print(written);
+        } else {
+            Screen.print(console, AnswerFormat.TEXT.write("explore", answer));
+        }
         console.out().flush();
     }
 

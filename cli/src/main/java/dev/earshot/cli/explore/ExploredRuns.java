@@ -175,7 +175,10 @@ record ExploredRuns(
         return result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static String after(ClaimResult result) {
+    private String after(ClaimResult result) {
+        if (result.outcome() == ClaimResult.Outcome.HOLDS && options.rounds().isPresent()) {
+            return " (in the first " + Words.count(options.rounds().getAsInt(), "round") + ")";
+        }
         return result.rounds().isPresent()
                 ? " (after " + Words.count(result.rounds().getAsInt(), "round") + ")"
                 : "";

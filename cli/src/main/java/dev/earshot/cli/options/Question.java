@@ -3,6 +3,7 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
@@ -76,7 +77,9 @@ public abstract class Question implements Command {
     private void print(Console console, Answer answer) {
         // log status is not status; experiment compare is released as compare
         boolean nested = spec.parent() != null && spec.parent().name().equals("log");
-        console.out().print(format.write(nested ? spec.parent().name() + "-" + spec.name() : spec.name(), answer));
+        String text = format.write(nested ? spec.parent().name() + "-" + spec.name() : spec.name(), answer);
+        // some commands print tables, whose lines must not be broken
+        console.out().print(format == AnswerFormat.TEXT ? new Screen(console.coloured(), 0).laidOut(text) : text);
         console.out().flush();
         if (interrupted) {
             console.err().println("interrupted; what is told is what was found by then");

@@ -11,6 +11,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.report.RunStory;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,10 +35,13 @@ public final class Decided implements AutoCloseable {
     /** The name of the file. */
     public static final String FILE = "decided.jsonl";
 
+    /** How many open obligations an interruption names. */
+    private static final int NAMED = 3;
+
     private final Console console;
     private final Path folder;
     private final BufferedWriter file;
-    /** By obligation, as inference decides them again. */
+    /** A line by obligation, as inference decides them again; that of a closed one is empty. */
     private final Map<String, String> lines = new LinkedHashMap<>();
 
     private final List<ClaimReport> advised = new ArrayList<>();
@@ -140,11 +144,13 @@ public final class Decided implements AutoCloseable {
             notInductive = Optional.of(decided);
         }
         open.compute(decided.name(), (name, was) -> decided.verdict().isGood() ? null : claim);
-        // an interruption prints these lines, and only the cross-checks make a proof count
-        String state = decided.verdict().isGood()
-                ? "closed, but not cross-checked"
-                : decided.verdict().strength();
-        lines.put(decided.name(), "  " + state + "   " + decided.name() + "   " + decided.where() + "\n");
+        // only the cross-checks make a proof count, so an interruption names no closed obligation
+        lines.put(
+                decided.name(),
+                decided.verdict().isGood()
+                        ? ""
+                        : "  " + decided.verdict().strength() + "   " + decided.name() + "   " + decided.where()
+                                + "\n");
         if (file == null) {
             return;
         }
@@ -183,18 +189,26 @@ public final class Decided implements AutoCloseable {
                 .print("interrupted; of " + protocol + " " + Words.count(lines.size(), "obligation")
                         + " had been decided, and "
                         + (inferred.claims() == 0 ? "no claim" : Words.count(inferred.claims(), "claim") + " closed")
-                        + "\n" + String.join("", lines.values()));
+                        + "\n" + openObligations());
         console.err().flush();
         if (isRunPrinted) {
             return;
         }
         console.err()
                 .print(refutation
-                        .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunTable.of(it.getValue()))
+                        .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunStory.of(it.getValue())
+                                + RunTable.of(it.getValue()))
                         .orElseGet(() -> isInferring
                                 ? adviceOnInference()
                                 : advised.stream().map(this::advice).collect(Collectors.joining())));
         console.err().flush();
+    }
+
+    private String openObligations() {
+        List<String> all =
+                lines.values().stream().filter(line -> !line.isEmpty()).toList();
+        return all.stream().limit(NAMED).collect(Collectors.joining())
+                + (all.size() > NAMED ? "  and " + Words.count(all.size() - NAMED, "more open obligation") + "\n" : "");
     }
 
     private String adviceOnInference() {

@@ -1,11 +1,17 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Screen;
+import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.report.EarlyRefutation;
+import dev.earshot.verifier.report.ReportStyle;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.report.TerminalReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -16,9 +22,11 @@ final class SummaryPrinter {
     private final Console console;
     private final Protocol<?> protocol;
     private final KeptRuns runs;
+    private final ReportStyle style;
     private Optional<EarlyRefutation> shown = Optional.empty();
 
-    SummaryPrinter(Console console, Protocol<?> protocol, KeptRuns runs) {
+    SummaryPrinter(Console console, Protocol<?> protocol, KeptRuns runs, boolean isVerbose) {
+        this.style = (isVerbose ? ReportStyle.VERBOSE : ReportStyle.SHORT).within(console.tableWidth());
         this.console = console;
         this.protocol = protocol;
         this.runs = runs;
@@ -29,13 +37,33 @@ final class SummaryPrinter {
         EarlyRefutation early = new EarlyRefutation(protocol.name(), refuted);
         runs.keep(protocol, refuted);
         shown = Optional.of(early);
-        console.out().print(early.text(runs.replays()) + "\n");
-        console.out().flush();
+        Screen.print(console, new TerminalReport(style, runs.replays()).of(early) + "\n");
     }
 
     /** The summary without what has been printed. */
     String rest(Report report) {
-        return shown.map(early -> early.summaryAfter(report, runs.replays()))
-                .orElseGet(() -> runs.named(Reports.of(List.of(report))).summary());
+        return new TerminalReport(style, runs.replays()).of(report, shown);
+    }
+
+    /**
+     * A sentence on each protocol, the failures last, and the {@code RESULT} line.
+     *
+     * @param isQuick whether no proofs were looked for, so that an open claim is no failure
+     */
+    static String closing(List<Report> reports, boolean isQuick) {
+        StringBuilder text = new StringBuilder();
+        List<Report> failed = new ArrayList<>();
+        for (Report report : reports) {
+            ClosingSentence.of(report)
+                    .ifPresent(sentence -> text.append(sentence).append('\n'));
+            if (isQuick && report.exitCode() == Exit.UNDECIDED.code()) {
+                text.append("UNDECIDED  " + report.protocol()
+                        + ": --quick refutes no claim; verify without it for proofs\n");
+            } else {
+                failed.add(report);
+            }
+        }
+        return text + (failed.isEmpty() ? "" : Reports.of(failed).failures())
+                + Reports.of(reports).result() + "\n";
     }
 }

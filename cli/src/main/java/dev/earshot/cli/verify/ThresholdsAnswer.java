@@ -88,7 +88,11 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
                 .append(listed("invariants that are false under it, and were left out", derived.unusedInvariants()))
                 .append(form());
         derived.inequalities().forEach(part -> text.append('\n').append(tooWeak(part)));
-        text.append('\n').append(Reports.of(List.of(derived.report().get())).summary());
+        // the file in which the condition was compiled is none of the author's
+        text.append('\n')
+                .append(Reports.of(List.of(derived.report().get()))
+                        .summary()
+                        .replaceAll(DerivedCondition.class.getSimpleName() + "\\.java(:\\d+)?", "derived above"));
         if (finding() == Finding.CONJECTURE) {
             text.append("\nthe condition is a conjecture: no run was found under it, but the proof stays open;"
                     + " paste it, and verify tells what is missing\n");

@@ -3,6 +3,7 @@ package dev.earshot.cli.verify;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
@@ -23,7 +24,6 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;
@@ -93,7 +93,10 @@ public final class VerifyCommand implements Command {
             description = "List every proof obligation with its effort, and show every counterexample in full.")
     boolean obligations;
 
-    @Option(names = "--verbose", description = "Also print the notes on self-checks.")
+    @Option(
+            names = "--verbose",
+            description =
+                    "Also print every lemma, the inferred ones as Java, false parts as formulas, and the notes on self-checks.")
     boolean verbose;
 
     @Option(
@@ -200,8 +203,7 @@ public final class VerifyCommand implements Command {
         Optional<VerifyOutputCache> unchanged = unchanged(console, protocols);
         Optional<String> known = unchanged.flatMap(VerifyOutputCache::output);
         if (known.isPresent()) {
-            console.out().print(known.get());
-            console.out().flush();
+            Screen.print(console, known.get());
             return Exit.HOLDS;
         }
         RunFiles files = new RunFiles("verify", console, folder, classPath);
@@ -212,15 +214,14 @@ public final class VerifyCommand implements Command {
         } catch (Disagreement e) {
             return contradicted(console, e, files.keep(e.protocol(), e.claim(), e.trace()));
         }
-        Reports whole = whole(console, runs, reports);
         for (Entry entry : leftOut()) {
             (isReadByPeople() ? console.out() : console.err())
                     .print("NOT PROVED   " + entry.name() + " is left out: "
                             + entry.unproved().orElseThrow() + "; try earshot explore and earshot sample\n\n");
         }
-        print(console, whole);
+        print(console, runs, reports);
         unchanged.ifPresent(it -> it.keep(reports.get(0)));
-        return Exit.ofCode(whole.exitCode());
+        return Exit.ofCode(Reports.of(reports).exitCode());
     }
 
     /** Present if the command only prints the summary of one algorithm of the user. */
@@ -284,13 +285,13 @@ public final class VerifyCommand implements Command {
         ProofStore store = noCache ? ProofStore.none() : given.orElseGet(() -> store(console));
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
-            SummaryPrinter summary = new SummaryPrinter(console, protocol, runs);
+            SummaryPrinter summary = new SummaryPrinter(console, protocol, runs, verbose);
             Optional<SummaryPrinter> atOnce = Optional.of(summary).filter(any -> isReadByPeople() && !obligations);
             Consumer<Report> add = report -> {
                 reports.add(report);
                 tell(console, protocol, report, runs, summary);
             };
-            Consumer<Report> onInterrupt = add.andThen(any -> print(console, whole(console, runs, reports)));
+            Consumer<Report> onInterrupt = add.andThen(any -> print(console, runs, reports));
             add.accept(
                     seeds == null
                             ? verified(
@@ -311,11 +312,15 @@ public final class VerifyCommand implements Command {
         runs.keep(protocol, report);
         report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
         if (isReadByPeople()) {
-            String selfChecks = verbose ? ReportNotes.of(report.notes()).selfChecks() : "";
-            String text =
-                    obligations ? runs.named(Reports.of(List.of(report))).text() : summary.rest(report) + selfChecks;
-            console.out().print(text + "\n");
-            console.out().flush();
+
+            if (obligations) {
+                console.out()
+                        .print(new Screen(console.coloured(), 0)
+                                .laidOut(runs.named(Reports.of(List.of(report))).text() + "\n"));
+                console.out().flush();
+            } else {
+                Screen.print(console, summary.rest(report) + "\n");
+            }
         }
     }
 
@@ -421,7 +426,7 @@ public final class VerifyCommand implements Command {
                         }
                     },
                     () -> verifier.verify(protocol, Set.copyOf(claims)));
-            if (!lemmas.saves && !report.inferred().isEmpty()) {
+            if (!lemmas.saves && report.exitCode() == 0 && !report.inferred().isEmpty()) {
                 told.suggestSaving();
             }
             return report;
@@ -434,7 +439,8 @@ public final class VerifyCommand implements Command {
     }
 
     /** What comes after all protocols; the text of each has been printed as it was verified. */
-    private void print(Console console, Reports reports) {
+    private void print(Console console, KeptRuns runs, List<Report> all) {
+        Reports reports = whole(console, runs, all);
         if (folder != null) {
             Path file = folder.resolve(format.fileName());
             try {
@@ -444,9 +450,7 @@ public final class VerifyCommand implements Command {
             }
         }
         if (isReadByPeople()) {
-            console.out()
-                    .print((annotations ? reports.annotations() : "") + (quick ? "" : reports.failures())
-                            + reports.result() + "\n");
+            Screen.print(console, (annotations ? reports.annotations() : "") + SummaryPrinter.closing(all, quick));
         } else {
             console.out().print(reports.render(format));
             console.err().print(annotations ? reports.annotations() : "");

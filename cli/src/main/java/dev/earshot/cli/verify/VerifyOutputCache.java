@@ -4,7 +4,9 @@ import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.ReportStyle;
+import dev.earshot.verifier.report.TerminalReport;
 import dev.earshot.verifier.store.KeptText;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.store.ProtocolCodeDigests;
@@ -88,8 +90,10 @@ final class VerifyOutputCache {
     /** Keeps the output for a report with every claim proved, unless a compiler has changed the files meanwhile. */
     void keep(Report report) {
         if (report.exitCode() == 0 && report.stoppedByClock() == 0 && contents.equals(contents())) {
-            Reports again = Reports.of(List.of(ClaimAccounting.asCached(report)));
-            entry.ifPresent(it -> it.keep(new Output(again.summary() + "\n" + again.result() + "\n")));
+            Report again = ClaimAccounting.asCached(report);
+            String text = new TerminalReport(ReportStyle.SHORT, Replays.none()).of(again, Optional.empty()) + "\n"
+                    + SummaryPrinter.closing(List.of(again), false);
+            entry.ifPresent(it -> it.keep(new Output(text)));
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.report.RunStory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,12 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     /** The lemma at which the prover makes its long attempts, while there is one. */
     private volatile Optional<String> lemma = Optional.empty();
+
+    /** What the verification is doing, in a few words. */
+    private volatile String stage = "proving";
+
+    /** How many tasks are done, as in {@code  (7 of 20 tasks)}; empty before the first. */
+    private volatile String tasks = "";
 
     private volatile boolean hasSearched;
     private final AtomicBoolean isRefuted = new AtomicBoolean();
@@ -72,13 +79,14 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void at(int done, int total, String task) {
-        if (goal.isEmpty()) {
-            progress.at(done, total, protocol.name() + ": finished " + task);
-        }
+        tasks = " (" + done + " of " + total + " tasks)";
     }
 
     void still() {
-        goal.ifPresent(it -> progress.status(it.get()));
+        Optional<Supplier<String>> searched = goal;
+        if (searched.isPresent() || !tasks.isEmpty()) {
+            progress.status(searched.map(Supplier::get).orElse(protocol.name() + ": " + stage + tasks));
+        }
         progress.still();
     }
 
@@ -97,8 +105,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void closed(List<String> claims, List<String> statements, String lemmaFile) {
-        for (String claim : decided.closed(claims, statements, lemmaFile)) {
-            progress.say("so far   " + protocol.name() + "." + claim + ": no obligation is open; the checks follow");
+        List<String> added = decided.closed(claims, statements, lemmaFile);
+        if (!added.isEmpty()) {
+            progress.log(
+                    "so far   " + protocol.name() + ": inference has closed \"" + String.join("\", \"", added) + '"');
         }
     }
 
@@ -107,13 +117,14 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         hasSearched = true;
         goal = Optional.empty();
         decided.resisting(goal);
-        progress.status(protocol.name() + ": checking the lemmas");
+        stage = "checking the lemmas";
     }
 
     @Override
     public void gaveUp(String open, Optional<Trace> step, String advice) {
         String text = "so far   " + protocol.name() + ": inference has failed; the open goal is \"" + open + "\"\n"
-                + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunTable.of(it))
+                + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunStory.of(it)
+                                + RunTable.of(it))
                         .orElse("")
                 + "  " + advice;
         decided.gaveUp(text);
@@ -142,14 +153,20 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void allDecided(List<ObligationReport> obligations) {
-        progress.say(soFar(protocol.name(), obligations, isRefuted.get()));
+        if (!isRefuted.get()) {
+            stage = obligations.stream().allMatch(each -> each.verdict().isGood())
+                    ? "no obligation is open; cross-checking"
+                    : "searching runs against the open claims";
+        }
+        progress.log(soFar(protocol.name(), obligations, isRefuted.get()));
     }
 
     @Override
     public void inferring() {
         decided.inferring();
-        progress.say("so far   " + protocol.name()
-                + ": no run breaks a claim; inferring invariants (--no-infer skips this)");
+        stage = "inferring invariants";
+        progress.log("so far   " + protocol.name()
+                + ": no counterexample yet, among short runs; inferring invariants (--no-infer skips this)");
     }
 
     /** The verdicts come later, so the line avoids their words. */
@@ -173,14 +190,16 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
             return;
         }
         decided.refuted(claim, run);
-        progress.say("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
-                + Words.count(schedule.rounds().size(), "round") + "; the run follows");
+        stage = "\"" + claim + "\" is refuted; checking the other claims";
+        progress.log("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
+                + Words.count(schedule.rounds().size(), "round") + "; the search for other and shorter runs goes on");
     }
 
     @Override
     public void firstRefutation(ClaimReport claim) {
         printer.ifPresent(it -> {
             isRefuted.set(true);
+            stage = "checking the other claims";
             progress.erasedFor(() -> it.printAtOnce(claim));
             decided.printed();
         });

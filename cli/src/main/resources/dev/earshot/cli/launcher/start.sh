@@ -138,7 +138,10 @@ has_huge_pages_on_request() {
 start() {
   repair=$1
   shift
-  [ ! -t 1 ] || set -- -Dearshot.out.terminal=true "$@"
+  if [ -t 1 ]; then
+    { size=$(stty size <&3 2>/dev/null) || size=; } 3<&1
+    set -- -Dearshot.out.terminal=true -Dearshot.columns="${size#* }" "$@"
+  fi
   [ ! -t 2 ] || set -- -Dearshot.err.terminal=true "$@"
   for name in $options; do
     [ -r "$launcher/$name.args" ] || fail "'$launcher/$name.args' cannot be read; $repair"

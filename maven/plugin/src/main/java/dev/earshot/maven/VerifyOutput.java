@@ -1,6 +1,7 @@
 package dev.earshot.maven;
 
 import dev.earshot.verifier.LivenessRequirements;
+import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.report.Reports;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +15,13 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param passing the reports on protocols that hold
  * @param failing the reports on the others
- * @param result the {@code RESULT} line, unless the command ended early
+ * @param result the sentences on what is proved and the {@code RESULT} line, unless the command ended early
  * @param failures the cause for each protocol that fails, the worst first
  */
 @NullMarked
 record VerifyOutput(List<String> passing, List<String> failing, List<String> result, List<String> failures) {
     /** The first line of the report on a protocol, which begins with its name. */
-    private static final Pattern TITLE = Pattern.compile("(\\S+) {3}\\S+ {3}[\\d,]+ claims?, .*");
+    private static final Pattern TITLE = Pattern.compile("(\\S+) {3}[\\d,]+ obligations?, .*");
 
     /** How a run begins that is printed before the title of its report. */
     private static final String EARLY_RUN = "REFUTED  ";
@@ -35,6 +36,12 @@ record VerifyOutput(List<String> passing, List<String> failing, List<String> res
         List<String> failures = lines.subList(end, result).stream()
                 .map(line -> line.substring(Reports.FAILED.length()))
                 .toList();
+        int firstFailure = end;
+        while (end > 0 && lines.get(end - 1).startsWith(ClosingSentence.PROVED)) {
+            end--;
+        }
+        List<String> closing = new ArrayList<>(lines.subList(end, firstFailure));
+        closing.addAll(lines.subList(result, lines.size()));
         List<String> passing = new ArrayList<>();
         List<String> failing = new ArrayList<>();
         List<String> current = passing;
@@ -47,7 +54,7 @@ record VerifyOutput(List<String> passing, List<String> failing, List<String> res
             }
             current.add(line);
         }
-        return new VerifyOutput(passing, failing, lines.subList(result, lines.size()), failures);
+        return new VerifyOutput(passing, failing, closing, failures);
     }
 
     /** Whether the line of a report warns of a round that can close too early. */

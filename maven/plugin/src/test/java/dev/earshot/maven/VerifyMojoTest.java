@@ -126,7 +126,10 @@ class VerifyMojoTest {
 
         mojo.execute();
 
-        assertThat(log).anyMatch(line -> line.startsWith("info:     spec.invariant("));
+        assertThat(log).anyMatch(line -> line.contains(" inferred)")).contains("info: PROVED  Mixed for all n: small");
+        assertThat(project.resolve("out/earshot.html"))
+                .content()
+                .contains("spec.invariant(", "PROVED  Mixed for all n: small");
         assertThat(project.resolve("earshot-lemmas")).doesNotExist();
         mojo.saveLemmas = true;
         mojo.execute();
@@ -204,7 +207,9 @@ class VerifyMojoTest {
             """).execute();
 
         assertThat(log)
-                .contains("info: progress: the good rounds of \"all decide\" tolerate fewer than n/2 crashes")
+                .contains(
+                        "info:     progress: they tolerate fewer than n/2 crashes",
+                        "info: PROVED  Plain for all n: \"all decide\" in its good rounds")
                 .anyMatch(line -> line.startsWith("warn: warning: Plain.java:11: enough() of round Greet can close"));
     }
 

@@ -9,19 +9,20 @@ class VerifyOutputTest {
     @Test
     void protocols_that_fail_are_set_apart_from_those_that_hold() {
         VerifyOutput printed = VerifyOutput.of("""
-            Vote   org.Vote   2 claims, 2 obligations, 1 ms
+            Vote   2 obligations, 1 ms
             REFUTED
-            Voter   org.Voter   1 claim, 1 obligation, 1 ms
+            Voter   1 obligation, 1 ms
             PROVED
-            Root   org.Root   0 claims, 0 obligations, 1 ms
+            Root   0 obligations, 1 ms
             refused
+            PROVED  Voter for all n: agreement
             FAILED  Vote.agreement (Vote.java:3) is REFUTED n=2
             FAILED  Root cannot be read: Root.java:4
             RESULT proved=2
             """);
 
-        assertThat(printed.passing()).containsExactly("Voter   org.Voter   1 claim, 1 obligation, 1 ms", "PROVED");
-        assertThat(printed.result()).containsExactly("RESULT proved=2");
+        assertThat(printed.passing()).containsExactly("Voter   1 obligation, 1 ms", "PROVED");
+        assertThat(printed.result()).containsExactly("PROVED  Voter for all n: agreement", "RESULT proved=2");
         assertThat(printed.failing()).hasSize(4).contains("REFUTED", "refused");
         assertThat(printed.failures())
                 .containsExactly("Vote.agreement (Vote.java:3) is REFUTED n=2", "Root cannot be read: Root.java:4");
@@ -30,15 +31,15 @@ class VerifyOutputTest {
     @Test
     void a_run_that_comes_before_its_title_is_not_of_the_protocol_before() {
         VerifyOutput printed = VerifyOutput.of("""
-            Voter   org.Voter   1 claim, 1 obligation, 1 ms
+            Voter   1 obligation, 1 ms
             REFUTED  Vote.agreement   n=2, 1 round, executed
               the run
-            Vote   org.Vote   2 claims, 2 obligations, 1 ms
+            Vote   2 obligations, 1 ms
             FAILED  Vote.agreement (Vote.java:3) is REFUTED n=2
             RESULT proved=1
             """);
 
-        assertThat(printed.passing()).containsExactly("Voter   org.Voter   1 claim, 1 obligation, 1 ms");
+        assertThat(printed.passing()).containsExactly("Voter   1 obligation, 1 ms");
         assertThat(printed.failing()).hasSize(3);
     }
 

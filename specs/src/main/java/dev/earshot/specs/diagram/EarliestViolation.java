@@ -12,10 +12,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Where a run that violates a claim first goes wrong: the earliest violation of another invariant. */
 @NullMarked
-final class EarliestViolation {
+public final class EarliestViolation {
     private EarliestViolation() {}
 
-    static Optional<Violation> of(Trace trace) {
+    /** Empty if no other invariant breaks before the claim does. */
+    public static Optional<Violation> of(Trace trace) {
         if (trace.protocol().isEmpty()
                 || trace.schedule().start().isPresent()
                 || trace.violation().filter(it -> !it.isIndeterminate()).isEmpty()) {

@@ -28,7 +28,9 @@ import java.util.stream.IntStream;
  * </pre>
  */
 public final class RunTable {
-    private static final int WIDTH = 120;
+    /** How many columns a table takes at most, unless a terminal has another width. */
+    public static final int WIDTH = 120;
+
     private static final String BAR = " | ";
     private static final String THEN = "; ";
 
@@ -56,7 +58,10 @@ public final class RunTable {
     private final StepRange window;
     private final Optional<Violation> marked;
 
-    private RunTable(RunView run, StepRange window, Optional<Violation> marked) {
+    private final int width;
+
+    private RunTable(RunView run, StepRange window, Optional<Violation> marked, int width) {
+        this.width = width;
         this.marked = marked;
         this.run = run;
         this.window = window;
@@ -64,17 +69,22 @@ public final class RunTable {
 
     /** The whole run of a trace. Lines are indented by two, and the last one is ended. */
     public static String of(Trace trace) {
+        return of(trace, WIDTH);
+    }
+
+    /** The whole run of a trace, within so many columns as far as its values allow. */
+    public static String of(Trace trace, int width) {
         RunView run = RunView.of(trace);
-        return of(run, StepRange.all(run), EarliestViolation.of(trace));
+        return of(run, StepRange.all(run), EarliestViolation.of(trace), width);
     }
 
     /** A part of a run. */
     public static String of(RunView run, StepRange window) {
-        return of(run, window, Optional.empty());
+        return of(run, window, Optional.empty(), WIDTH);
     }
 
-    private static String of(RunView run, StepRange window, Optional<Violation> marked) {
-        RunTable table = new RunTable(run, window.within(run), marked);
+    private static String of(RunView run, StepRange window, Optional<Violation> marked, int width) {
+        RunTable table = new RunTable(run, window.within(run), marked, width);
         return table.columns().orElseGet(table::list);
     }
 
@@ -106,7 +116,7 @@ public final class RunTable {
                 gutter = Math.max(gutter, RunCaptions.width(line));
             }
         }
-        int most = (WIDTH - 2 - gutter) / count - BAR.length();
+        int most = (width - 2 - gutter) / count - BAR.length();
         List<String> header = new ArrayList<>(List.of("round"));
         blocks.forEach(block -> header.add(block.label()));
         List<List<String>> rows = new ArrayList<>(List.of(header));
@@ -126,7 +136,7 @@ public final class RunTable {
                             widths[column], RunCaptions.width(rows.get(measured).get(column)));
                 }
             }
-            if (2 + Arrays.stream(widths).sum() + count * BAR.length() > WIDTH) {
+            if (2 + Arrays.stream(widths).sum() + count * BAR.length() > width) {
                 return Optional.empty();
             }
         }
@@ -182,7 +192,7 @@ public final class RunTable {
                     .max()
                     .orElse(0);
             for (ProcessBlock block : blocks) {
-                int most = WIDTH - 6 - names;
+                int most = width - 6 - names;
                 String name = block.label();
                 for (String line : entry(i, block.first()).lines(most, Half.BOTH)) {
                     text.append("    ").append(name).append(" ".repeat(names + 2 - name.length()));

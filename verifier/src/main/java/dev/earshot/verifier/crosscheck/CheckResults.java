@@ -3,8 +3,10 @@ package dev.earshot.verifier.crosscheck;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -39,7 +41,19 @@ public record CheckResults(Map<RequiredCheck, CheckResult> byCheck, boolean wasC
     public ReportNotes notes(RequiredCheck.Target target) {
         return byCheck.entrySet().stream()
                 .filter(each -> each.getKey().target() == target)
-                .map(each -> each.getValue().notes())
+                .map(each -> notes(each.getKey(), each.getValue()))
                 .reduce(ReportNotes.NONE, ReportNotes::and);
+    }
+
+    private static ReportNotes notes(RequiredCheck check, CheckResult result) {
+        if (result instanceof CheckResult.Partial partial
+                && partial.notes().all().isEmpty()) {
+            String name = check.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return new ReportNotes(
+                    List.of(),
+                    Set.of(),
+                    List.of("the cross-check \"" + name + "\" left something out: " + partial.reason()));
+        }
+        return result.notes();
     }
 }

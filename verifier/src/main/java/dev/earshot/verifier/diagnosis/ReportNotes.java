@@ -11,11 +11,12 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The notes of a report. Those on self-checks change no verdict, so a summary leaves them out.
  *
+ * @param skipped why cross-checks had nothing to try; that is no note of the report, and only printed on request
  * @hidden
  */
 @Internal
 @NullMarked
-public record ReportNotes(List<String> all, Set<String> ofSelfChecks) {
+public record ReportNotes(List<String> all, Set<String> ofSelfChecks, List<String> skipped) {
     /** No notes. */
     public static final ReportNotes NONE = new ReportNotes(List.of(), Set.of());
 
@@ -23,6 +24,12 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks) {
     public ReportNotes {
         all = List.copyOf(all);
         ofSelfChecks = Set.copyOf(ofSelfChecks);
+        skipped = List.copyOf(skipped);
+    }
+
+    /** Notes of checks that have all run. */
+    public ReportNotes(List<String> all, Set<String> ofSelfChecks) {
+        this(all, ofSelfChecks, List.of());
     }
 
     /** The notes that a {@link #view} stands for. Those of any other list are for authors. */
@@ -39,7 +46,8 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks) {
     public ReportNotes and(ReportNotes more) {
         return new ReportNotes(
                 Stream.concat(all.stream(), more.all.stream()).toList(),
-                Stream.concat(ofSelfChecks.stream(), more.ofSelfChecks.stream()).collect(Collectors.toSet()));
+                Stream.concat(ofSelfChecks.stream(), more.ofSelfChecks.stream()).collect(Collectors.toSet()),
+                Stream.concat(skipped.stream(), more.skipped.stream()).toList());
     }
 
     /** Appends notes for authors. */
@@ -59,8 +67,7 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks) {
 
     /** A line for each note on a self-check. */
     public String selfChecks() {
-        return all.stream()
-                .filter(ofSelfChecks::contains)
+        return Stream.concat(all.stream().filter(ofSelfChecks::contains), skipped.stream())
                 .map(note -> "note: " + note + "\n")
                 .collect(Collectors.joining());
     }

@@ -162,7 +162,11 @@ public final class Algorithms {
     }
 
     private static Stream<DynamicTest> skipped(String name, String reason) {
-        return Stream.of(DynamicTest.dynamicTest(
-                name, () -> Assumptions.assumeTrue(false, name + " is not verified: " + reason)));
+        return Stream.of(DynamicTest.dynamicTest(name, () -> {
+            String message = name + " is not verified: " + reason;
+            // Surefire counts skipped tests, and prints no reason
+            System.err.println("skipped: " + message);
+            Assumptions.assumeTrue(false, message);
+        }));
     }
 }

@@ -5,6 +5,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.ReportStyle;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.report.RootCauses;
 import dev.earshot.verifier.report.RootCauses.Consequence;
@@ -37,7 +38,7 @@ final class ClaimTests {
     ClaimTests(Report report, Replays replays, Map<String, Expectation> expected) {
         this.report = report;
         this.replays = replays;
-        this.causes = RootCauses.of(report);
+        this.causes = RootCauses.of(report).in(ReportStyle.SHORT);
         this.expected = expected;
     }
 

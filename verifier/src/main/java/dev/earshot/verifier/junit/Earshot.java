@@ -10,6 +10,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.DynamicTest;
  * <p>Where no verifier is given, one with the usual options is made. It
  * {@linkplain Verifier#inferring infers} missing invariants, unless the system property {@code earshot.noInfer} is
  * {@code true}. If the {@code enough} of a round can close it before it is good, a warning goes to {@code System.err};
- * it fails no test.
+ * it fails no test. So does the sentence that says what was proved.
  *
  * <p>That verifier first {@linkplain Verifier#withLemmas tries the lemmas} in the folder {@code earshot-lemmas}, or in the
  * one that {@code earshot.lemmas} names. It writes them only if {@code earshot.saveLemmas} is {@code true}. If
@@ -49,7 +50,8 @@ public final class Earshot {
                 .inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
     }
 
-    private static Report warned(Report report) {
+    private static Report announced(Report report) {
+        ClosingSentence.of(report).ifPresent(System.err::println);
         LivenessRequirements.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
         return report;
     }
@@ -78,14 +80,14 @@ public final class Earshot {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
         UnreferencedSpecFinder.refuse(type, protocol.spec());
-        return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
+        return Verification.of(announced(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
         UnreferencedSpecFinder.refuse(protocol.type(), protocol.spec());
-        return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
+        return Verification.of(announced(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.ReportStyle;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.report.RootCauses;
 import java.util.LinkedHashMap;
@@ -55,7 +56,7 @@ public final class Verification {
     public Verification assertProved() {
         assertReadable();
         assertClaimed();
-        RootCauses causes = RootCauses.of(report);
+        RootCauses causes = causes();
         if (!causes.causes().isEmpty()) {
             int open = causes.causes().size() + causes.consequences().size();
             throw failure(
@@ -120,9 +121,7 @@ public final class Verification {
         if (!report.refusals().isEmpty()) {
             throw new AssertionError(report.protocol() + " cannot be read, so nothing was verified\n\n"
                     + report.refusals().stream().map(Refusal::text).collect(Collectors.joining("\n"))
-                    + (report.claims().isEmpty()
-                            ? ""
-                            : "\n\n" + RootCauses.of(report).text(replays)));
+                    + (report.claims().isEmpty() ? "" : "\n\n" + causes().text(replays)));
         }
         if (report.claims().isEmpty()) {
             assertClaimed();
@@ -159,9 +158,13 @@ public final class Verification {
 
     /** Why the claim does not hold: of a consequence, that is its cause. */
     private String explain(ClaimReport claim) {
-        RootCauses causes = RootCauses.of(report);
+        RootCauses causes = causes();
         return causes.explanation(
                 causes.consequence(claim).map(RootCauses.Consequence::cause).orElse(claim), replays);
+    }
+
+    private RootCauses causes() {
+        return RootCauses.of(report).in(ReportStyle.SHORT);
     }
 
     private ClaimReport named(String name) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.liveness;
 
+import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
@@ -40,7 +41,7 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
         return new CrashTolerance(
                 bare.crashes,
                 bare.conditions,
-                "the good rounds of \"" + chain.name() + "\" " + bare.text
+                LivenessRequirements.subject(chain.name()) + " " + bare.text
                         + String.join("", provisos(system, chain, demands)));
     }
 

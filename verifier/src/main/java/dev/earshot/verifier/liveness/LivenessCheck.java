@@ -212,7 +212,7 @@ public final class LivenessCheck {
 
     /** What is reported of a chain whose check has thrown. */
     public static LivenessRequirements failed(GoodRoundChain chain, Throwable cause) {
-        String text = "the good rounds of \"" + chain.name() + "\" are not checked, since the check failed: "
+        String text = LivenessRequirements.subject(chain.name()) + " are not checked, since the check failed: "
                 + cause.toString().lines().findFirst().orElse("");
         return new LivenessRequirements(
                 chain.name(),

@@ -1,10 +1,14 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.bytecode.tracing.AssignmentLocator;
 import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.crosscheck.ProofsToCheck;
@@ -61,6 +65,11 @@ public final class PipelineBackend implements VerificationBackend {
         } finally {
             TranslationCache.withdraw(protocol);
         }
+    }
+
+    @Override
+    public Optional<Place> lineOfAssignment(Protocol<?> protocol, Schedule schedule, Pid process, int field) {
+        return AssignmentLocator.find(protocol, schedule, process, field).map(Place::of);
     }
 
     /** Every row, as if all claims were proved. The bounded check of the other proof's obligations is its maker's duty. */

@@ -69,6 +69,14 @@ final class Columns {
         return time.toMinutes() + " min " + "%02d s".formatted(time.toSecondsPart());
     }
 
+    /** As in {@code a, b and c}. */
+    static String listed(List<String> parts) {
+        int last = parts.size() - 1;
+        return last < 1
+                ? String.join("", parts)
+                : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
+    }
+
     /** A number for people, as in {@code 1,204}. */
     static String number(long number) {
         return String.format(Locale.ROOT, "%,d", number);

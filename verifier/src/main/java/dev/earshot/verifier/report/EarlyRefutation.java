@@ -2,14 +2,13 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A refutation that is printed while the verification goes on, and the summary that follows it without repeating the run.
+ * A refutation that is printed while the verification goes on. The report that follows does not repeat its run.
  *
  * @param claim is refuted
  * @hidden
@@ -23,15 +22,17 @@ public record EarlyRefutation(String protocol, ClaimReport claim) {
     }
 
     /** The claim, what is false of it, and the run as a table; ends in a newline. */
-    public String text(Replays replays) {
-        return Explanation.of(new Explanation.Finding(
-                protocol + "." + claim.name(),
-                claim.name(),
-                RootCauses.where(claim),
-                claim.verdict(),
-                replays.command(claim.verdict()),
-                0,
-                Optional.empty()));
+    String text(Replays replays, ReportStyle style) {
+        return Explanation.of(
+                new Explanation.Finding(
+                        protocol + "." + claim.name(),
+                        claim.name(),
+                        RootCauses.where(claim),
+                        claim.verdict(),
+                        replays.command(claim.verdict()),
+                        0,
+                        Optional.empty()),
+                style);
     }
 
     /** Whether this is the same claim, refuted by the same run. */
@@ -39,11 +40,5 @@ public record EarlyRefutation(String protocol, ClaimReport claim) {
         return other.name().equals(claim.name())
                 && other.verdict() instanceof Verdict.Refuted refuted
                 && refuted.trace().schedule().equals(run().schedule());
-    }
-
-    /** The {@linkplain Reports#summary summary} of the report, for a reader who has seen the {@link #text}. */
-    public String summaryAfter(Report report, Replays replays) {
-        return TextReport.summary(
-                report, replays, report.claims().stream().filter(this::isOf).findFirst());
     }
 }

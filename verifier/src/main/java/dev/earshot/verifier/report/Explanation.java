@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
@@ -89,7 +90,14 @@ final class Explanation {
 
     /** All findings of a claim, each as a block of lines, blank lines between them. */
     static String of(Report report, ClaimReport claim, Replays replays) {
-        return findings(report, claim, replays).stream().map(Explanation::of).collect(Collectors.joining("\n"));
+        return of(report, claim, replays, ReportStyle.FOR_PROGRAMS);
+    }
+
+    /** All findings of a claim, in a style. */
+    static String of(Report report, ClaimReport claim, Replays replays, ReportStyle style) {
+        return findings(report, claim, replays).stream()
+                .map(finding -> of(finding, style))
+                .collect(Collectors.joining("\n"));
     }
 
     /**
@@ -97,7 +105,7 @@ final class Explanation {
      *
      * @param alike how many other claims fail for the same reason
      */
-    static String brief(Report report, ClaimReport claim, long alike, Replays replays) {
+    static String brief(Report report, ClaimReport claim, long alike, Replays replays, ReportStyle style) {
         List<String> remarks = new ArrayList<>();
         Verdict verdict = claim.verdict();
         // where many claims are unknown for one reason, it does not lie in any obligation
@@ -113,7 +121,7 @@ final class Explanation {
         if (alike > 0) {
             remarks.add("the same goes for " + Columns.count(alike, "more claim"));
         }
-        return of(own(report, claim, replays), remarks);
+        return of(own(report, claim, replays), remarks, style);
     }
 
     /** The obligations that are not met; first that whose verdict the claim has. */
@@ -191,26 +199,29 @@ final class Explanation {
     static String of(Report report, ClaimReport claim, ObligationReport obligation, Replays replays) {
         return obligation.verdict().isGood()
                 ? ""
-                : of(new Finding(
-                        report.protocol() + "." + claim.name() + ": " + obligation.name(),
-                        claim.name(),
-                        obligation.where(),
-                        obligation.verdict(),
-                        replays.command(obligation.verdict()),
-                        0,
-                        claim.diagnosis().filter(any -> obligation.verdict().equals(claim.verdict()))));
+                : of(
+                        new Finding(
+                                report.protocol() + "." + claim.name() + ": " + obligation.name(),
+                                claim.name(),
+                                obligation.where(),
+                                obligation.verdict(),
+                                replays.command(obligation.verdict()),
+                                0,
+                                claim.diagnosis()
+                                        .filter(any -> obligation.verdict().equals(claim.verdict()))),
+                        ReportStyle.FOR_PROGRAMS);
     }
 
     /** One finding as a block of lines. */
-    static String of(Finding finding) {
-        return of(finding, List.of());
+    static String of(Finding finding, ReportStyle style) {
+        return of(finding, List.of(), style);
     }
 
     private static String title(Finding finding) {
         return VerdictKind.of(finding.verdict()).title().toUpperCase(Locale.ROOT) + "  " + finding.name();
     }
 
-    private static String of(Finding finding, List<String> remarks) {
+    private static String of(Finding finding, List<String> remarks, ReportStyle style) {
         Verdict verdict = finding.verdict();
         VerdictKind outcome = VerdictKind.of(verdict);
         StringBuilder text = new StringBuilder(title(finding));
@@ -223,11 +234,13 @@ final class Explanation {
             text.append("   ").append(finding.where()).append('\n');
             indent(text, "why: " + vacuous.why());
         } else {
-            VerdictKind.trace(verdict).ifPresent(trace -> run(text, finding, outcome, trace));
+            VerdictKind.trace(verdict).ifPresent(trace -> run(text, finding, outcome, trace, style));
         }
         remarks.forEach(remark -> indent(text, remark));
         finding.diagnosis().ifPresent(diagnosis -> diagnosis.lines().forEach(line -> indent(text, line)));
-        hint(verdict).ifPresent(hint -> indent(text, "next: " + hint));
+        hint(verdict)
+                .or(() -> style.hasStory() ? hintOnTermination(verdict) : Optional.empty())
+                .ifPresent(hint -> indent(text, "next: " + hint));
         finding.diagnosis().ifPresent(diagnosis -> diagnosis.paste().forEach(code -> indent(text, code.indent(2))));
         if (finding.dependents() > 0) {
             indent(
@@ -256,12 +269,13 @@ final class Explanation {
                         + " values of a type, which proves nothing for larger groups");
     }
 
-    private static void run(StringBuilder text, Finding finding, VerdictKind outcome, Trace trace) {
+    private static void run(StringBuilder text, Finding finding, VerdictKind outcome, Trace trace, ReportStyle style) {
         text.append("   ").append(size(trace)).append(", executed\n");
         if (outcome == VerdictKind.NOT_INDUCTIVE) {
             String first = trace.schedule().rounds().size() > 1 ? "starts a phase and satisfies" : "satisfies";
             indent(text, "the first state " + first + " the invariants; it may be unreachable");
         }
+        text.append(style.hasStory() ? RunStory.of(trace) : "");
         Optional<Violation> violation = trace.violation();
         indent(
                 text,
@@ -271,8 +285,10 @@ final class Explanation {
                                 .filter(place -> !place.isEmpty())
                                 .orElse(finding.where().toString()));
         text.append(ClaimQuote.of(trace));
-        VerdictKind.parts(finding.verdict()).forEach(part -> indent(text, part(part) + "   " + part.where()));
-        text.append(RunTable.of(trace)).append(ChangingLiars.note(trace));
+        if (style.hasFormulas()) {
+            VerdictKind.parts(finding.verdict()).forEach(part -> indent(text, part(part) + "   " + part.where()));
+        }
+        text.append(RunTable.of(trace, style.width())).append(ChangingLiars.note(trace));
     }
 
     /** What may help, such as an invariant that is missing, if that is plain. */
@@ -281,6 +297,24 @@ final class Explanation {
                 ? step.hint()
                 : verdict instanceof Verdict.Unknown unknown ? unknown.hint() : "";
         return hint.isEmpty() ? Optional.empty() : Optional.of(hint);
+    }
+
+    /** The next step, if the verdict is a run in which good rounds do not lead to their goal. */
+    static Optional<String> hintOnTermination(Verdict verdict) {
+        boolean missesGoal = verdict instanceof Verdict.Refuted refuted
+                && refuted.trace().protocol().stream()
+                        .anyMatch(protocol -> hasGoal(
+                                protocol.spec(),
+                                refuted.trace().violation().orElseThrow().claim()));
+        return missesGoal
+                ? Optional.of(
+                        "the run ends in good rounds; ask more of them with when, add one with then(), or mend the algorithm")
+                : Optional.empty();
+    }
+
+    private static <P> boolean hasGoal(Spec<P> spec, String name) {
+        return spec.terminations().stream()
+                .anyMatch(phases -> phases.links().stream().map(phases::nameOf).anyMatch(name::equals));
     }
 
     /** A part that is false, as in {@code false part, for p=p0 and q=p1: x(p) = x(q)}. */

@@ -38,6 +38,9 @@ final class HtmlProtocol {
                     + " random cases and " + validation.aimed() + " made for branches");
         }
         page.close().line();
+        ClosingSentence.of(report)
+                .ifPresent(sentence ->
+                        page.element("p", sentence, "class", "finding proved").line());
         refusals();
         causes.causes().forEach(this::findings);
         LivenessRequirements.warningsOf(report).forEach(this::warning);
@@ -151,15 +154,11 @@ final class HtmlProtocol {
             page.open("p", "class", "muted").element("code", finding.where().toString());
             page.text(" · " + outcome.meaning()).close().line();
             reason(finding.verdict());
-            VerdictKind.parts(finding.verdict())
-                    .forEach(part -> page.open("p", "class", "false-part")
-                            .text(Explanation.part(part) + " ")
-                            .element("code", part.where().toString())
-                            .close()
-                            .line());
+
             advice(finding);
             VerdictKind.trace(finding.verdict())
                     .ifPresent(trace -> Page.run(page, trace, rounds(), finding.claim(), id + "-run"));
+            formulas(VerdictKind.parts(finding.verdict()));
             finding.replay()
                     .ifPresent(command -> page.open("p", "class", "replay")
                             .text("Run it again: ")
@@ -170,9 +169,23 @@ final class HtmlProtocol {
         }
     }
 
+    private void formulas(List<Verdict.FalsePart> parts) {
+        if (parts.isEmpty()) {
+            return;
+        }
+        details("What is false, as a formula");
+        parts.forEach(part -> page.open("p", "class", "false-part")
+                .text(Explanation.part(part) + " ")
+                .element("code", part.where().toString())
+                .close()
+                .line());
+        page.close().line();
+    }
+
     private void advice(Explanation.Finding finding) {
         finding.diagnosis().ifPresent(it -> code(it.lines()));
         Explanation.hint(finding.verdict())
+                .or(() -> Explanation.hintOnTermination(finding.verdict()))
                 .ifPresent(hint -> page.element("p", "Next: " + hint + ".").line());
         finding.diagnosis().ifPresent(it -> code(it.paste()));
     }

@@ -130,6 +130,9 @@ public final class Page {
      * @param id unique on the page
      */
     static void run(Markup page, Trace trace, List<String> rounds, String claim, String id) {
+        RunStory.sentences(trace)
+                .forEach(sentence ->
+                        page.element("p", sentence, "class", "story").line());
         trace.violation().ifPresent(violation -> {
             page.open("p", "class", "false-part").text(Explanation.falsePart(claim, violation));
             if (!violation.place().isEmpty()) {

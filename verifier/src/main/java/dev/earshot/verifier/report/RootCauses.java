@@ -35,9 +35,10 @@ public final class RootCauses {
     private static final int EXPLAINED_LINES = 45;
 
     /** The kinds of claim that say of a premise of all claims that it can be met. */
-    private static final Set<String> PREMISES = Set.of("assumption", "given");
+    static final Set<String> PREMISES = Set.of("assumption", "given");
 
     private final Report report;
+    private final ReportStyle style;
     private final List<ClaimReport> causes = new ArrayList<>();
     private final List<Consequence> consequences = new ArrayList<>();
 
@@ -59,8 +60,9 @@ public final class RootCauses {
         }
     }
 
-    private RootCauses(Report report) {
+    private RootCauses(Report report, ReportStyle style) {
         this.report = report;
+        this.style = style;
         List<ClaimReport> failing = report.claims().stream()
                 .filter(claim -> !claim.verdict().isGood())
                 .sorted(Comparator.comparingInt(this::rank).thenComparing(claim -> !isOpenGoal(claim)))
@@ -78,7 +80,12 @@ public final class RootCauses {
 
     /** Those of one report. */
     public static RootCauses of(Report report) {
-        return new RootCauses(report);
+        return new RootCauses(report, ReportStyle.FOR_PROGRAMS);
+    }
+
+    /** The same causes, explained in this style. */
+    public RootCauses in(ReportStyle other) {
+        return new RootCauses(report, other);
     }
 
     /** What to look at first is lowest. A false invariant may be a wrong guess; a false property is a wrong algorithm. */
@@ -174,7 +181,10 @@ public final class RootCauses {
         List<ClaimReport> explained = new ArrayList<>();
         long lines = 0;
         for (ClaimReport cause : causes) {
-            lines += explanation(cause, Replays.none()).lines().count();
+            // every style explains the same causes
+            lines += explanation(cause, Replays.none(), ReportStyle.FOR_PROGRAMS)
+                    .lines()
+                    .count();
             if (!explained.isEmpty()
                     && (lines > EXPLAINED_LINES
                             || causes.get(0).verdict() instanceof Verdict.Refuted
@@ -188,11 +198,15 @@ public final class RootCauses {
 
     /** Why a claim does not hold, with one run or goal at most; ends in a newline. */
     public String explanation(ClaimReport claim, Replays replays) {
+        return explanation(claim, replays, style);
+    }
+
+    private String explanation(ClaimReport claim, Replays replays, ReportStyle chosen) {
         long alike = consequences.stream()
                 .filter(each -> each.cause().equals(claim) && !each.isUnexamined())
                 .filter(each -> !(each.claim().verdict() instanceof Verdict.Given))
                 .count();
-        return Explanation.brief(report, claim, alike, replays);
+        return Explanation.brief(report, claim, alike, replays, chosen);
     }
 
     /** Why a claim does not hold, in one line without a newline. */
@@ -216,18 +230,33 @@ public final class RootCauses {
      * The causes besides one whose run has been shown, in a line each. If that run breaks only an invariant, a run against
      * a property is explained too.
      */
-    String explanationsAfter(ClaimReport shown, Replays replays) {
+    private String explanationsAfter(ClaimReport shown, Replays replays) {
         List<ClaimReport> others =
                 causes.stream().filter(cause -> !cause.equals(shown)).toList();
         int explained = rank(causes.get(0)) < rank(shown) ? 1 : 0;
         return blocks(others.subList(0, explained), others.subList(explained, others.size()), replays);
     }
 
+    /** The {@link #explanations}, or those after a run that has been shown. */
+    String explanationsBesides(Optional<ClaimReport> shown, Replays replays) {
+        return shown.map(claim -> explanationsAfter(claim, replays)).orElseGet(() -> explanations(replays));
+    }
+
+    /** A cause that is not explained. In a short text the command has a line of its own, to be copied. */
+    private String mention(ClaimReport cause, Replays replays) {
+        return style.hasFormulas()
+                ? line(cause, replays) + "\n"
+                : line(cause, Replays.none()) + "\n"
+                        + replays.command(cause.verdict())
+                                .map(command -> "  replay:  " + command + "\n")
+                                .orElse("");
+    }
+
     private String blocks(List<ClaimReport> explained, List<ClaimReport> named, Replays replays) {
         List<String> blocks = new ArrayList<>();
         explained.forEach(cause -> blocks.add(explanation(cause, replays)));
         if (!named.isEmpty()) {
-            blocks.add(named.stream().map(cause -> line(cause, replays) + "\n").collect(Collectors.joining()));
+            blocks.add(named.stream().map(cause -> mention(cause, replays)).collect(Collectors.joining()));
         }
         return String.join("\n", blocks);
     }

@@ -28,34 +28,42 @@ final class TextReport {
     /** A longer name of a claim does not widen its column in a summary. */
     private static final int NAME_WIDTH = 52;
 
+    /** Where to find what a summary leaves out. */
+    static final String MORE_FINDINGS =
+            "earshot verify --obligations lists every obligation, and explains each that fails";
+
     private TextReport() {}
 
     /** The causes of a failure, then a line for each claim. */
     static String summary(Reports reports) {
         return reports.all().stream()
-                .map(report -> summary(report, reports.replays(), Optional.empty()))
+                .map(report -> summary(report, reports.replays(), Optional.empty(), ReportStyle.FOR_PROGRAMS))
                 .collect(Collectors.joining("\n"));
     }
 
     /** The summary of one report, which does not explain again the claim whose run has been shown. */
-    static String summary(Report report, Replays replays, Optional<ClaimReport> shown) {
-        RootCauses causes = RootCauses.of(report);
+    static String summary(Report report, Replays replays, Optional<ClaimReport> shown, ReportStyle style) {
+        RootCauses causes = RootCauses.of(report).in(style);
         StringBuilder text = opening(report);
-        String explanations = shown.map(claim -> causes.explanationsAfter(claim, replays))
-                .orElseGet(() -> causes.explanations(replays));
+        String explanations = causes.explanationsBesides(shown, replays);
         if (!explanations.isEmpty()) {
             text.append(explanations).append('\n');
         }
         verdicts(report, causes).forEach(line -> text.append(line).append('\n'));
         List<String> notes = new ArrayList<>(ReportNotes.of(report.notes()).forAuthors());
-        if (causes.explained().size() < causes.causes().size()
+        if (leavesFindingsOut(report, causes)) {
+            notes.add(MORE_FINDINGS);
+        }
+        return closing(text, report, notes);
+    }
+
+    /** Whether a summary explains less than the list of obligations does. */
+    static boolean leavesFindingsOut(Report report, RootCauses causes) {
+        return causes.explained().size() < causes.causes().size()
                 || causes.causes().stream()
                         .anyMatch(cause -> Explanation.findings(report, cause, Replays.none())
                                         .size()
-                                > 1)) {
-            notes.add("earshot verify --obligations lists every obligation, and explains each that fails");
-        }
-        return closing(text, report, notes);
+                                > 1);
     }
 
     /**
@@ -119,12 +127,18 @@ final class TextReport {
         }
         RootCauses causes = RootCauses.of(report);
         ClaimReport cause = causes.causes().get(0);
-        int others = causes.causes().size() + causes.consequences().size() - 1;
+        long refuted = causes.causes().stream()
+                .skip(1)
+                .filter(claim -> claim.verdict() instanceof Verdict.Refuted)
+                .count();
+        long open = causes.causes().size() + causes.consequences().size() - 1 - refuted;
         return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
                 + cause.verdict().strength()
-                + (others == 0
-                        ? ""
-                        : "; " + Columns.count(others, "more claim") + (others == 1 ? " is" : " are") + " not proved");
+                + others(refuted, "refuted") + others(open, "not proved");
+    }
+
+    private static String others(long count, String state) {
+        return count == 0 ? "" : "; " + Columns.count(count, "more claim") + (count == 1 ? " is " : " are ") + state;
     }
 
     static String render(Reports reports) {
@@ -134,14 +148,18 @@ final class TextReport {
     }
 
     private static StringBuilder opening(Report report) {
-        StringBuilder text = new StringBuilder(title(report)).append("\n\n");
-        if (!report.refusals().isEmpty()) {
-            report.refusals().forEach(refusal -> text.append(refused(refusal)).append('\n'));
-        } else if (ClaimAccounting.claimsNothing(report)) {
-            text.append(ClaimAccounting.nothingClaimed(report))
-                    .append(report.claims().isEmpty() ? "\n" : "\n\n");
-        }
-        return text;
+        boolean hasGap =
+                ClaimAccounting.claimsNothing(report) && !report.claims().isEmpty();
+        return new StringBuilder(title(report) + "\n\n" + unverified(report) + (hasGap ? "\n" : ""));
+    }
+
+    /** The lines that say that the code is refused, or claims nothing; empty otherwise. */
+    static String unverified(Report report) {
+        return ClaimAccounting.claimsNothing(report)
+                ? ClaimAccounting.nothingClaimed(report) + "\n"
+                : report.refusals().stream()
+                        .map(refusal -> refused(refusal) + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static String protocol(Report report, Replays replays) {
@@ -214,15 +232,20 @@ final class TextReport {
     }
 
     private static String title(Report report) {
+        return report.protocol() + "   " + report.className() + "   "
+                + Columns.count(report.claims().size(), "claim") + ", " + work(report);
+    }
+
+    static String shortTitle(Report report) {
+        return report.protocol() + "   " + work(report);
+    }
+
+    private static String work(Report report) {
         List<ObligationReport> obligations = report.claims().stream()
                 .map(ClaimReport::obligations)
                 .flatMap(Collection::stream)
                 .toList();
-        return report.protocol() + "   " + report.className() + "   "
-                + Columns.count(report.claims().size(), "claim") + ", "
-                + Columns.count(obligations.size(), "obligation") + ", "
-                + Columns.time(report.time())
-                + classes(report);
+        return Columns.count(obligations.size(), "obligation") + ", " + Columns.time(report.time()) + classes(report);
     }
 
     /** Of which class files it is, short enough for people to compare; nothing if that is not known. */

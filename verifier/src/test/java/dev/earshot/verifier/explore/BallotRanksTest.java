@@ -216,7 +216,7 @@ class BallotRanksTest {
 
         assertThat(((Exploration.NotRefuted) Explorer.explore(stamping, Sketch.among(3), tiny)).limits())
                 .containsExactly(
-                        "only 6 rounds were checked, because the timestamps in [b, old] have too many orders; set the bound with --rounds");
+                        "only 6 rounds were checked, because the timestamps in [b, old] can be ordered in so many ways that each phase adds states; set the bound with --rounds");
         assertThat(((Exploration.NotRefuted) Explorer.explore(counting, Sketch.among(2), tiny)).limits())
                 .containsExactly(
                         "only 6 rounds were checked, because the values of [b] keep growing, so the states may never end; set the bound with --rounds");

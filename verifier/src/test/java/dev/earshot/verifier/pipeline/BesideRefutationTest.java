@@ -25,9 +25,12 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.report.EarlyRefutation;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.ReportStyle;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.report.TerminalReport;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -145,7 +148,8 @@ class BesideRefutationTest {
 
     private String printed(Report report) {
         EarlyRefutation early = new EarlyRefutation(report.protocol(), shown.get(0));
-        return early.text(Replays.none()) + early.summaryAfter(report, Replays.none());
+        TerminalReport terminal = new TerminalReport(ReportStyle.SHORT, Replays.none());
+        return terminal.of(early) + terminal.of(report, Optional.of(early));
     }
 
     @Tag("medium")

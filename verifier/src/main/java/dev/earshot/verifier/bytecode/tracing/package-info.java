@@ -1,4 +1,4 @@
-/** A copy of an algorithm whose code tells which fields of a process it reads and writes. */
+/** A copy of an algorithm whose code tells which fields of a process it reads and writes, and where. */
 @NullMarked
 package dev.earshot.verifier.bytecode.tracing;
 

@@ -35,6 +35,8 @@ import java.util.function.Predicate;
  * @param <P> the process
  */
 public final class Search<P extends RoundProcess<?, ?>> {
+    private static final String TOO_MANY_STATES = " can be ordered in so many ways that each phase adds states";
+
     /** A frontier is shared among threads in pieces of this size. */
     private static final int PIECE = 64;
     /** So many rounds are searched after all claims are decided, for code that throws and for the counts. */
@@ -179,7 +181,7 @@ public final class Search<P extends RoundProcess<?, ?>> {
                     + plan.kept().why().get(Refinement.What.ROUND_NUMBER));
         }
         if (plan.ballots() != null) {
-            return Optional.of("the ballots in " + namesOf(plan.ballots()) + " have too many orders");
+            return Optional.of("the ballots in " + namesOf(plan.ballots()) + TOO_MANY_STATES);
         }
         growth.look(rounds());
         boolean doubles = stillDoubles();
@@ -188,7 +190,7 @@ public final class Search<P extends RoundProcess<?, ?>> {
             return Optional.of("the values of " + growing + " keep growing, so the states may never end");
         }
         return doubles && plan.clocks() != null && !plan.clocks().fields().isEmpty()
-                ? Optional.of("the timestamps in " + namesOf(plan.clocks()) + " have too many orders")
+                ? Optional.of("the timestamps in " + namesOf(plan.clocks()) + TOO_MANY_STATES)
                 : Optional.empty();
     }
 

@@ -1,0 +1,99 @@
+package dev.earshot.cli.console;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lays a text result out for a terminal: verdicts get colour, and long lines are broken between words. The words stay as
+ * they are, and so does a text for a pipe.
+ *
+ * @param columns the width of the terminal; 0 for a pipe
+ */
+@NullMarked
+public record Screen(boolean isColoured, int columns) {
+    /** In fewer columns, broken lines are harder to read than those that the terminal breaks. */
+    private static final int NARROWEST = 40;
+
+    private static final String CONTINUATION = "    ";
+
+    /** A verdict that begins a line, or a row of a list of claims. The groups are green, red and yellow. */
+    private static final Pattern VERDICT =
+            Pattern.compile("(PROVED\\b|REACHED\\b|(?<=  )(?:holds|held|reached|exercised)(?=  ))"
+                    + "|(REFUTED\\b|FAILED\\b|VACUOUS\\b|NOTHING CLAIMED|(?<=  )refuted(?=  ))"
+                    + "|(UNKNOWN\\b|UNDECIDED\\b|NOT INDUCTIVE|NOT PROVED|proved, given|not examined|warning:"
+                    + "|(?<=  )(?:undecided|not refuted|not reached)(?= ))");
+
+    private static final List<String> COLOURS = List.of("\u001b[1;32m", "\u001b[1;31m", "\u001b[1;33m");
+    private static final String RESET = "\u001b[0m";
+
+    /** Lines that are copied or parsed, and those whose columns matter: commands, tables and Java. */
+    private static final Pattern UNBROKEN = Pattern.compile("^RESULT |^::| (?:replay|view|again): |^ .* \\| |->|;$");
+
+    /** That of the console's stdout. */
+    public static Screen of(Console console) {
+        return new Screen(console.coloured(), console.columns());
+    }
+
+    /** Prints a text result on stdout. */
+    public static void print(Console console, String text) {
+        console.out().print(of(console).laidOut(text));
+        console.out().flush();
+    }
+
+    /** The text as this screen shows it. */
+    public String laidOut(String text) {
+        if (!isColoured && columns == 0) {
+            return text;
+        }
+        return Stream.of(text.split("\n", -1))
+                .map(line -> coloured(String.join("\n", broken(line))))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private List<String> broken(String line) {
+        if (columns < NARROWEST
+                || line.length() <= columns
+                || UNBROKEN.matcher(line).find()) {
+            return List.of(line);
+        }
+        String indent = " ".repeat(indentOf(line)) + CONTINUATION;
+        List<String> lines = new ArrayList<>();
+        String rest = line;
+        while (rest.length() > columns) {
+            int end = rest.lastIndexOf(' ', columns);
+            if (end <= indent.length()) {
+                end = rest.indexOf(' ', Math.max(columns, indent.length() + 1));
+            }
+            if (end < 0) {
+                break;
+            }
+            lines.add(rest.substring(0, end).stripTrailing());
+            rest = indent + rest.substring(end).strip();
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    private String coloured(String line) {
+        Matcher verdict =
+                VERDICT.matcher(line).region(indentOf(line), line.length()).useTransparentBounds(true);
+        if (!isColoured || !verdict.lookingAt()) {
+            return line;
+        }
+        int group = verdict.group(1) != null ? 0 : verdict.group(2) != null ? 1 : 2;
+        return line.substring(0, verdict.start())
+                + COLOURS.get(group)
+                + verdict.group()
+                + RESET
+                + line.substring(verdict.end());
+    }
+
+    private static int indentOf(String line) {
+        return line.length() - line.stripLeading().length();
+    }
+}

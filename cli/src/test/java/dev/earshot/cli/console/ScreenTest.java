@@ -1,0 +1,51 @@
+package dev.earshot.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ScreenTest {
+    private static final String NOTE =
+            "note: a process that lags is not told the result, since that would break a claim\n";
+
+    @Test
+    void a_pipe_gets_the_text_as_it_is() {
+        String text = "PROVED for all n\n\n" + NOTE;
+
+        assertThat(new Screen(false, 0).laidOut(text)).isEqualTo(text);
+    }
+
+    @Test
+    void verdicts_have_colour_and_the_same_words_elsewhere_have_none() {
+        assertThat(new Screen(true, 80)
+                        .laidOut("PROVED for all n\nREFUTED n=3\n  undecided   x holds\nnote: PROVED\n\n"))
+                .isEqualTo("""
+    \033[1;32mPROVED\033[0m for all n
+    \033[1;31mREFUTED\033[0m n=3
+      \033[1;33mundecided\033[0m   x holds
+    note: PROVED
+
+    """);
+    }
+
+    @Test
+    void a_long_line_is_broken_between_words_and_goes_on_indented() {
+        assertThat(new Screen(false, 40).laidOut(NOTE)).isEqualTo("""
+            note: a process that lags is not told
+                the result, since that would break a
+                claim
+            """);
+    }
+
+    @Test
+    void commands_tables_long_words_and_the_result_line_stay_whole() {
+        String text = """
+              replay:  earshot replay target/earshot/verify-Vote-agreement.itf.json --classpath classes
+              1 Vote | sends 0 to all; got all; decides 0 | sends 1 to all; got all; decides 1
+              a-word-that-is-longer-than-the-terminal-is-wide
+            RESULT proved=9 refuted=0 unknown=0 given=0 not_inductive=0 vacuous=0 reached=0
+            """;
+
+        assertThat(new Screen(false, 40).laidOut(text)).isEqualTo(text);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.earshot.verifier.report;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.scope.Premise;
+import dev.earshot.verifier.scope.VerdictScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The answer of a successful verification in one sentence, with every premise of the claims that it names.
+ *
+ * <pre>
+ * PROVED  LeaderVote for all n: agreement, irrevocability, validity; "all decide" in its good rounds
+ * </pre>
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class ClosingSentence {
+    /** What the sentence begins with. */
+    public static final String PROVED = "PROVED  ";
+
+    /** Where an author states only invariants, up to so many are named. */
+    private static final int NAMED_INVARIANTS = 4;
+
+    private static final Set<String> GOALS = Set.of("property", "step");
+
+    private ClosingSentence() {}
+
+    /** The sentence, without a newline; empty unless all claims hold, and one of them is proved. */
+    public static Optional<String> of(Report report) {
+        List<ClaimReport> proved = report.claims().stream()
+                .filter(claim -> claim.verdict() instanceof Verdict.Proved)
+                .toList();
+        if (report.exitCode() != 0 || proved.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ClaimReport> stated =
+                ClaimList.stated(report).stream().filter(proved::contains).toList();
+        List<ClaimReport> told = stated.isEmpty() ? proved : stated;
+        String safety = safety(
+                report,
+                told.stream().filter(claim -> !ClaimList.isTermination(claim)).toList());
+        List<ClaimReport> terminations =
+                told.stream().filter(ClaimList::isTermination).toList();
+        return Optional.of(PROVED + report.protocol() + " " + scope(told) + ": "
+                + Stream.concat(Stream.of(safety), terminations.stream().map(ClosingSentence::termination))
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("; ")));
+    }
+
+    private static String scope(List<ClaimReport> claims) {
+        List<String> constraints = claims.stream()
+                .flatMap(claim -> ((Verdict.Proved) claim.verdict()).constraints().stream())
+                .distinct()
+                .toList();
+        String conditions = new VerdictScope(claims.stream()
+                        .flatMap(claim -> ClaimList.standing(claim).premises().stream())
+                        .distinct()
+                        .toList())
+                .conditions();
+        String scope =
+                "for " + new Verdict.Proved(constraints).reach() + (conditions.isEmpty() ? "" : ", if " + conditions);
+        return constraints.isEmpty() && conditions.isEmpty() ? scope : "(" + scope + ")";
+    }
+
+    /** The goals by name, and the number of the claims that serve their proof. */
+    private static String safety(Report report, List<ClaimReport> claims) {
+        List<ClaimReport> goals = claims.stream()
+                .filter(claim -> GOALS.contains(claim.kind()) || ClaimAccounting.isOfConsensus(report, claim))
+                .toList();
+        List<ClaimReport> named =
+                goals.isEmpty() ? claims.stream().limit(NAMED_INVARIANTS).toList() : goals;
+        List<String> names = new ArrayList<>();
+        for (ClaimReport claim : named) {
+            names.add((name(claim) + " " + ClaimAccounting.rounds(report, claim)).strip());
+        }
+        int others = claims.size() - named.size();
+        return String.join(", ", names) + (others == 0 ? "" : " and " + Columns.count(others, "more claim"));
+    }
+
+    private static String termination(ClaimReport claim) {
+        return name(claim) + " in its good rounds"
+                + claim.scope().of(Premise.Kind.START).stream()
+                        .map(start -> " from \"" + start + '"')
+                        .collect(Collectors.joining());
+    }
+
+    private static String name(ClaimReport claim) {
+        return claim.name().matches("[\\w-]+") ? claim.name() : '"' + claim.name() + '"';
+    }
+}

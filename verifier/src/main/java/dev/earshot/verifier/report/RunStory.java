@@ -1,0 +1,208 @@
+package dev.earshot.verifier.report;
+
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.diagram.EarliestViolation;
+import dev.earshot.specs.diagram.ProcessStep;
+import dev.earshot.specs.diagram.RunStep;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.ConsensusClaims;
+import dev.earshot.verifier.Place;
+import dev.earshot.verifier.VerificationBackend;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells in the algorithm's terms what goes wrong in a run.
+ *
+ * <pre>
+ *   p2 decided 1 in round 1, and p0 decided 0 in round 2
+ *   first bad assignment: p0 sets decision=0 in round 2   MajorityVote.java:43
+ * </pre>
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class RunStory {
+    /** How many processes a sentence names. */
+    private static final int NAMED = 4;
+
+    private final Trace trace;
+    private final Protocol<?> protocol;
+    private final Violation violation;
+    private final RunView run;
+
+    private RunStory(Trace trace, Protocol<?> protocol, Violation violation) {
+        this.trace = trace;
+        this.protocol = protocol;
+        this.violation = violation;
+        this.run = RunView.of(trace);
+    }
+
+    /** The {@link #sentences} as indented lines. */
+    public static String of(Trace trace) {
+        return sentences(trace).stream().map(line -> "  " + line + "\n").collect(Collectors.joining());
+    }
+
+    /** None for a run that breaks nothing, that cannot be executed again, or that was observed on a network. */
+    static List<String> sentences(Trace trace) {
+        if (trace.protocol().isEmpty()
+                || trace.violation().filter(it -> !it.isIndeterminate()).isEmpty()
+                || trace.schedule().rounds().stream().anyMatch(HeardOfSets::isObserved)) {
+            return List.of();
+        }
+        RunStory story =
+                new RunStory(trace, trace.protocol().get(), trace.violation().orElseThrow());
+        return story.run.source() == RunView.Source.STATES_ONLY ? List.of() : story.sentences();
+    }
+
+    private List<String> sentences() {
+        Schedule schedule = trace.schedule();
+        Optional<BadAssignment> last = BadAssignment.of(protocol, schedule, violation);
+        List<String> sentences = new ArrayList<>();
+        if (last.filter(BadAssignment::changesOutput).isPresent()) {
+            sentences.add(outputs(last.get()));
+        } else if (ConsensusClaims.isGoalOfAllDeciding(protocol.spec(), violation.claim())) {
+            sentences.add(undecided());
+        }
+        EarliestViolation.of(trace)
+                .flatMap(first -> BadAssignment.of(protocol, schedule.first(first.round()), first))
+                .or(() -> last)
+                .map(this::assignment)
+                .ifPresent(sentences::add);
+        liars().ifPresent(sentences::add);
+        unshownFields().ifPresent(sentences::add);
+        if (ConsensusClaims.lemmas(protocol.spec()).contains(violation.claim())) {
+            sentences.add("Consensus.claim states this lemma for validity: each process's value is always some input");
+            sentences.add("if the algorithm holds other values, state the claims of Consensus one by one");
+        }
+        return sentences;
+    }
+
+    /** The outputs of the claim's witnesses; without witnesses, of one process for each output. The earliest is first. */
+    private String outputs(BadAssignment last) {
+        Set<Optional<String>> seen = new HashSet<>();
+        List<Pid> concerned = new ArrayList<>(violation.witnesses());
+        if (concerned.isEmpty()) {
+            run.steps().get(run.last()).cells().stream()
+                    .filter(cell -> cell.output().isPresent() && seen.add(cell.output()))
+                    .forEach(cell -> concerned.add(cell.process()));
+        }
+        concerned.add(last.process());
+        List<String> clauses = concerned.stream()
+                .distinct()
+                .filter(p -> !changesOfOutput(p).isEmpty())
+                .sorted(Comparator.comparingInt(p -> changesOfOutput(p).get(0).round()))
+                .map(this::outputsOf)
+                .toList();
+        return clauses.size() <= NAMED
+                ? String.join(", and ", clauses)
+                : String.join(", ", clauses.subList(0, NAMED)) + ", and so on";
+    }
+
+    private List<RunStep> changesOfOutput(Pid p) {
+        return run.steps().stream()
+                .filter(step -> step.cells().get(p.index()).outputChanged())
+                .toList();
+    }
+
+    /** As in {@code p2 decided 1 in round 1, then 0 in round 2}; of more outputs, the last two. */
+    private String outputsOf(Pid p) {
+        List<RunStep> changes = changesOfOutput(p);
+        return changes.subList(Math.max(0, changes.size() - 2), changes.size()).stream()
+                .map(step -> step.cells().get(p.index()).output().orElse("nothing") + " " + when(step))
+                .collect(Collectors.joining(", then ", p + (isDeciding() ? " decided " : " output "), ""));
+    }
+
+    private boolean isDeciding() {
+        return run.source() == RunView.Source.DECIDING;
+    }
+
+    private String when(RunStep step) {
+        if (step.heardOf().isPresent()) {
+            return "in round " + step.round();
+        }
+        return trace.schedule().start().isPresent() ? "before the first state" : "in init";
+    }
+
+    private String undecided() {
+        List<Pid> waiting = run.steps().get(run.last()).cells().stream()
+                .filter(cell -> cell.output().isEmpty())
+                .map(ProcessStep::process)
+                .toList();
+        return processes(waiting) + (waiting.size() == 1 ? " has " : " have ")
+                + (isDeciding() ? "not decided" : "no output") + " after the good rounds";
+    }
+
+    private String assignment(BadAssignment bad) {
+        RunStep step = run.steps().get(bad.rounds());
+        String value = step.cells().get(bad.process().index()).values().get(bad.field());
+        String place = VerificationBackend.load()
+                .lineOfAssignment(protocol, trace.schedule().first(bad.rounds()), bad.process(), bad.field())
+                .map(Place::toString)
+                .orElse(step.name() + ".update");
+        return "first bad assignment: " + bad.process() + " sets "
+                + run.fields().get(bad.field()) + "=" + value + " " + when(step) + "   " + place;
+    }
+
+    /** As in {@code p0 lies in rounds 1 and 3; p1 and p2 lie in round 2}. */
+    private Optional<String> liars() {
+        Map<List<String>, List<Pid>> byRounds = new LinkedHashMap<>();
+        for (Pid p : PidSet.all(run.n())) {
+            List<String> rounds = run.steps().stream()
+                    .filter(step -> step.heardOf().stream()
+                            .flatMap(heard -> heard.altered().stream())
+                            .anyMatch(message -> message.sender().equals(p)))
+                    .map(step -> Integer.toString(step.round()))
+                    .toList();
+            if (!rounds.isEmpty()) {
+                byRounds.computeIfAbsent(rounds, any -> new ArrayList<>()).add(p);
+            }
+        }
+        List<String> clauses = new ArrayList<>();
+        byRounds.forEach((rounds, liars) -> clauses.add(processes(liars)
+                + (liars.size() == 1 ? " lies" : " lie")
+                + (rounds.size() == 1 ? " in round " : " in rounds ")
+                + Columns.listed(rounds)));
+        return clauses.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", clauses));
+    }
+
+    /** The first row of a table leaves out what no process has set. In an arbitrary state that may be the fault. */
+    private Optional<String> unshownFields() {
+        List<ProcessStep> start = run.steps().get(0).cells();
+        List<String> unset = IntStream.range(0, run.fields().size())
+                .filter(field -> start.stream().noneMatch(cell -> cell.changed().contains(field)))
+                .mapToObj(run.fields()::get)
+                .toList();
+        return trace.schedule().start().isEmpty()
+                        || unset.isEmpty()
+                        || unset.size() == run.fields().size()
+                ? Optional.empty()
+                : Optional.of("null, empty or false in every process of the first state: " + String.join(", ", unset));
+    }
+
+    private static String processes(List<Pid> all) {
+        List<String> names =
+                new ArrayList<>(all.stream().limit(NAMED).map(Pid::toString).toList());
+        if (all.size() > NAMED) {
+            names.add(all.size() - NAMED + " more");
+        }
+        return Columns.listed(names);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.earshot.verifier.report;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.LivenessRequirements;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What {@code earshot verify} prints of one protocol: the causes of a failure, the author's claims, and the notes. With
+ * formulas, every lemma has a line too, and the inferred ones are given as Java.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public record TerminalReport(ReportStyle style, Replays replays) {
+    /** The refutation that is printed while the verification goes on; ends in a newline. */
+    public String of(EarlyRefutation early) {
+        return early.text(replays, style);
+    }
+
+    /** The report, without the run that has been shown; ends in a newline. */
+    public String of(Report report, Optional<EarlyRefutation> early) {
+        Optional<ClaimReport> shown =
+                early.flatMap(run -> report.claims().stream().filter(run::isOf).findFirst());
+        if (style.hasFormulas()) {
+            return TextReport.summary(report, replays, shown, style)
+                    + ReportNotes.of(report.notes()).selfChecks();
+        }
+        RootCauses causes = RootCauses.of(report).in(style);
+        List<String> notes = new ArrayList<>();
+        LivenessRequirements.warningsOf(report).forEach(warning -> notes.add(warning.line()));
+        ReportNotes.of(report.notes()).forAuthors().forEach(note -> notes.add("note: " + note));
+        if (TextReport.leavesFindingsOut(report, causes)
+                && causes.causes().stream().anyMatch(cause -> !(cause.verdict() instanceof Verdict.Refuted))) {
+            notes.add("note: " + TextReport.MORE_FINDINGS);
+        }
+        return List.of(
+                        TextReport.shortTitle(report) + "\n",
+                        TextReport.unverified(report),
+                        causes.explanationsBesides(shown, replays),
+                        lines(ClaimList.lines(report, causes)),
+                        lines(notes),
+                        report.secondOpinion().map(TextReport::secondOpinion).orElse(""))
+                .stream()
+                .filter(paragraph -> !paragraph.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String lines(List<String> lines) {
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,126 @@
+package dev.earshot.verifier.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RunStoryTest {
+    /** Counts up from its input, and decides each value from 3 on. */
+    static final class Counter extends DecidingProcess<Integer, Integer> {
+        int x;
+        List<Integer> seen = new ArrayList<>();
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Count());
+        }
+
+        private int next() {
+            return x + 1;
+        }
+
+        final class Count extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                seen.add(x);
+                x = next();
+                if (x >= 3) {
+                    decide(x);
+                }
+            }
+        }
+    }
+
+    private static Trace run(Specification<Counter> claims, String broken, Object... inputs) {
+        List<HeardOfSets> rounds = Collections.nCopies(4, HeardOfSets.complete(inputs.length));
+        Schedule schedule =
+                new Schedule(Counter.class.getName(), Map.of(), List.of(inputs), List.of(), List.of(), rounds);
+        return Trace.execute(Protocol.of(Counter::new, claims), schedule, broken);
+    }
+
+    private static String at(String statement) throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("src/test/java/dev/earshot/verifier/report/RunStoryTest.java"));
+        return "   RunStoryTest.java:"
+                + (lines.stream().map(String::strip).toList().indexOf(statement) + 1);
+    }
+
+    @Test
+    void a_disagreement_says_who_decided_what_and_names_the_line_that_decided() throws IOException {
+        Trace run = run(spec -> spec.property("agreement", Consensus.agreement()), "agreement", 0, 1);
+
+        assertThat(RunStory.sentences(run))
+                .containsExactly(
+                        "p1 decided 3 in round 2, then 4 in round 3, and p0 decided 3 in round 3",
+                        "first bad assignment: p0 sets decision=3 in round 3" + at("decide(x);"));
+    }
+
+    @Test
+    void the_assignment_is_that_which_breaks_the_first_invariant_and_not_a_line_of_its_operand() throws IOException {
+        Trace run = run(
+                spec -> {
+                    spec.invariant("small", g -> g.forAll(p -> p.x < 2));
+                    spec.property("undecided", g -> g.none(p -> p.decided()));
+                },
+                "undecided",
+                0);
+
+        assertThat(RunStory.sentences(run))
+                .containsExactly(
+                        "p0 decided 3 in round 3", "first bad assignment: p0 sets x=2 in round 2" + at("x = next();"));
+    }
+
+    @Test
+    void a_collection_that_is_changed_in_place_is_found_and_unrelated_decisions_are_not_told() throws IOException {
+        Trace run = run(spec -> spec.property("short", g -> g.forAll(p -> p.seen.size() < 2)), "short", 5);
+
+        assertThat(RunStory.sentences(run))
+                .containsExactly("first bad assignment: p0 sets seen=[5,6] in round 2" + at("seen.add(x);"));
+    }
+
+    @Test
+    void the_lemma_of_consensus_is_explained() {
+        assertThat(RunStory.of(run(spec -> Consensus.claim(spec, p -> p.x), "values are inputs", 0)))
+                .contains("Consensus.claim states this lemma for validity");
+    }
+
+    @Test
+    void a_termination_says_who_has_not_decided_and_what_to_do() {
+        Trace run = run(
+                spec -> spec.termination("ends").when(PerRound.majority()).then("done", Consensus.allDecided()),
+                "ends: done",
+                0,
+                5);
+
+        assertThat(RunStory.sentences(run)).containsExactly("p0 has not decided after the good rounds");
+        assertThat(Explanation.hintOnTermination(new Verdict.Refuted(run))).isPresent();
+        assertThat(Explanation.hintOnTermination(new Verdict.Refuted(Samples.disagreement())))
+                .isEmpty();
+    }
+}
