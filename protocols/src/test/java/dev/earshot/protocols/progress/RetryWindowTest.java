@@ -104,6 +104,18 @@ class RetryWindowTest {
         assertThat(group.runUntil(() -> group.open() < 400, 30)).isTrue();
     }
 
+    @Tag("medium")
+    @Test
+    void a_coordinator_that_comes_late_to_its_instances_gets_more_places() {
+        LoadedGroup<?> group =
+                LoadedGroup.of(setting("Paxos", 5, "delay: 300ms", "partition: p0 p2 | p1 p3@0s..3s", "rules: 0.7"));
+
+        group.load(100);
+        group.runUntil(22);
+
+        assertThat(group.open()).isLessThan(100);
+    }
+
     private static SeparateMembers<?> three(SeparateMembers.Network network) {
         return new SeparateMembers<>(
                 setting("LastVoting", 3).protocol(), Collections.nCopies(3, RuleSet.RELEASE_0_7), network);

@@ -1,8 +1,10 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.WindowSize;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,6 +45,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         long timedFrom;
         /** Whether it has sent nothing before there was a bound. */
         final boolean isNew;
+
+        /** Whether it is new, and the others had given its first phase up before it got its place here. */
+        boolean isLate;
 
         long decidedAt = Long.MAX_VALUE;
 
@@ -272,7 +277,8 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         long forLaggards = turn.clock() - Math.min(turn.clock(), decided.decidedAt);
         size.measured(
                 turn.clock() - decided.placedAt,
-                attempt.meanWait() + forLaggards,
+                // a member that comes late has too few places, however long it then waits
+                decided.isLate ? 0 : attempt.meanWait() + forLaggards,
                 attempt.firstTimeout(),
                 decided.isNew);
     }
@@ -334,6 +340,8 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         placed.add(first);
         first.placedAt = turn.clock();
         first.timedFrom = turn.clock();
+        RoundMachine<P> machine = first.live.machine;
+        first.isLate = first.isNew && RoundOrder.of(machine.process()).phase(machine.round()) > 0;
 
         turn.of(first.live).releaseTimeouts(needsTimeouts ? 0 : 2 * Math.min(lastWait, waitBefore), turn.clock());
         afterEvent.accept(first.live);
