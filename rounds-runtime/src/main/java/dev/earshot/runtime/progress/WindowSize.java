@@ -6,7 +6,7 @@ import java.util.Arrays;
  * How many instances a member runs at once while it recovers: enough to keep the group busy, and too few for long
  * queues.
  *
- * <p>The number doubles in each step until messages queue. Time in rounds that timed out is no sign of that, since loss
+ * <p>The number doubles in each step while that raises the rate, until messages queue. Time in rounds that timed out is no sign of that, since loss
  * and dead coordinators need more places, not fewer. Once messages queue, the number is twice what the rate of decisions
  * needs without queues (after N. Cardwell et al., "BBR: congestion-based congestion control", ACM Queue 14(5), 2016). If
  * 8 places were the most without queues and gave 100 decisions a second, a rate of 150 gets 24. All members see the same
@@ -30,6 +30,9 @@ public final class WindowSize {
 
     /** More places have helped if the rate is this many times the best so far. */
     private static final double GAINED = 1.2;
+
+    /** Without queues the number grows at least by this factor. */
+    private static final double PROBE = 1.25;
 
     /** An outage is likely if nothing is decided for this many times as long as an instance has needed. */
     private static final int OVERDUE = 4;
@@ -149,7 +152,10 @@ public final class WindowSize {
         if (isFirst || (hasGained && !isQueued) || GAIN * latency < unqueuedLatency) {
             unqueuedLatency = latency;
         }
-        double factor = isQueued ? Math.min(GAIN, GAIN * unqueuedLatency / latency) : GAIN;
+        double factor = Math.min(GAIN, GAIN * unqueuedLatency / latency);
+        if (!isQueued) {
+            factor = hasGained ? GAIN : Math.max(factor, PROBE);
+        }
         if (hasGained && isNetworkSlow()) {
             factor = Math.min(HIGHEST_GAIN, delay / UNIT_NANOS);
         }
