@@ -16,6 +16,8 @@ open module dev.earshot.experiments {
             dev.earshot.cli;
     exports dev.earshot.experiments.latency to
             dev.earshot.cli;
+    exports dev.earshot.experiments.outcome to
+            dev.earshot.cli;
     exports dev.earshot.experiments.processes to
             dev.earshot.cli;
     exports dev.earshot.experiments.report to

@@ -1,5 +1,8 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.outcome.ResultOrigins;
+import dev.earshot.experiments.report.ToldResults;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Words;
@@ -206,9 +209,23 @@ final class CompareCommand extends Question {
                     .append(" -> ")
                     .append(figure(one.second(), criterion))
                     .append('\n'));
+            help(one, verdict(one, worse, open)).forEach(line -> text.append(line.indent(10)));
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();
+    }
+
+    /** The runtime's help on each side. It is a warning for the side in whose favour the verdict is. */
+    private static List<String> help(Compared one, Verdict verdict) {
+        return Stream.concat(
+                        help("first", one.first().origins(), verdict == Verdict.WORSE),
+                        help("second", one.second().origins(), verdict == Verdict.AS_GOOD))
+                .toList();
+    }
+
+    private static Stream<String> help(String side, ResultOrigins origins, boolean wins) {
+        return (wins ? RuntimeHelp.warning("the " + side, origins) : RuntimeHelp.sentence("the " + side, origins))
+                .stream();
     }
 
     private static String name(Criterion criterion) {
@@ -319,6 +336,7 @@ final class CompareCommand extends Question {
         data.put(which + "_p99_within_ns", finite(sample.tailWithin()));
         data.put(which + "_decided", sample.decided());
         data.put(which + "_refuted", sample.refuted());
+        data.put(which + "_origins", ToldResults.data(sample.origins()));
         data.put(
                 which + "_instance_latency_ns", sample.pool().map(Summary::data).orElse(null));
         data.put(which + "_decisions_per_s", finite(sample.throughput()));

@@ -1,5 +1,6 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
@@ -58,7 +59,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         figures.put("decided", summary.sum(Metric.DECIDED));
         figures.put("undecided", summary.undecided());
         figures.put("refuted", summary.sum(Metric.BROKEN));
-        figures.putAll(ToldResults.resultKeys(summary.origins()));
+        figures.putAll(RuntimeHelp.resultKeys(summary.origins()));
         Map<String, Object> data = new LinkedHashMap<>(summary.data());
         data.put("environment", environment);
         String text = (broken
@@ -153,6 +154,10 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
         header.addAll(List.of("rounds", "messages", "algorithm + signals + notices", "decisions/s"));
+        boolean someFellBack = summary.origins().fellBack() > 0;
+        if (someFellBack) {
+            header.add("fell back");
+        }
         boolean someTold = summary.origins().told() > 0;
         if (someTold) {
             header.add("results told");
@@ -185,6 +190,9 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
             }
             row.add(setting.messagesByPurpose(ExperimentAnswer::number));
             row.add(setting.throughput().map(it -> number(it.estimate())).orElse(""));
+            if (someFellBack) {
+                row.add(setting.fallbacks());
+            }
             if (someTold) {
                 row.add(ToldResults.share(setting.origins()));
             }
@@ -197,7 +205,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + Words.count(summary.settings().size(), "setting") + "   "
                 + summary.experiment().name() + "\n"
                 + table(rows) + more
-                + Stream.concat(summary.notes().stream(), summary.toldResults().stream())
+                + Stream.concat(summary.notes().stream(), summary.help().stream())
                         .map(note -> "  " + note + "\n")
                         .collect(Collectors.joining())
                 + summary.monitoring().map(note -> "  " + note + "\n").orElse("")

@@ -1,5 +1,8 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.outcome.ResultOrigins;
+import dev.earshot.experiments.report.ToldResults;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
@@ -59,6 +62,7 @@ final class TuneAnswer {
         setting.forEach((name, value) -> text.append(", " + name + "=" + value));
         text.append('\n').append(table(result));
         verdict(result).forEach(line -> text.append("  ").append(line).append('\n'));
+        help(result).forEach(line -> text.append("  ").append(line).append('\n'));
         if (summary.broken().isPresent()) {
             outcome = OverallOutcome.REFUTED;
             return;
@@ -67,6 +71,20 @@ final class TuneAnswer {
         text.append(account.gaps()).append(account.scope());
         outcome = outcome.and(account.outcome())
                 .and(result.confirmed() ? OverallOutcome.HOLDS : OverallOutcome.UNDECIDED);
+    }
+
+    /** The runtime's help in the whole search, and a warning if the winner or the leader had some. */
+    private List<String> help(Tuner.Result result) {
+        ResultOrigins all = result.points().values().stream()
+                .map(SettingSummary::origins)
+                .reduce(ResultOrigins.NONE, ResultOrigins::plus);
+        List<String> lines = new ArrayList<>(RuntimeHelp.lines(all));
+        result.winner()
+                .flatMap(winner -> RuntimeHelp.warning(
+                        range.text(winner),
+                        Objects.requireNonNull(result.points().get(winner)).origins()))
+                .ifPresent(lines::add);
+        return lines;
     }
 
     private List<Double> judged(Tuner.Result result, Verdict verdict) {
@@ -206,6 +224,7 @@ final class TuneAnswer {
         data.put("runs", setting.runs().size());
         data.put("decided", setting.decided().orElseThrow().estimate());
         setting.latencies().ifPresent(pool -> data.put("latency_ns", Summary.data(pool, goal)));
+        Optional.ofNullable(ToldResults.data(setting.origins())).ifPresent(origins -> data.put("origins", origins));
         ratio.ifPresent(it -> data.put("ratio", CompareCommand.data(it, within)));
         return data;
     }

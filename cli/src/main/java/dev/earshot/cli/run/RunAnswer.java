@@ -1,5 +1,6 @@
 package dev.earshot.cli.run;
 
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
@@ -158,13 +159,13 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         if (instances == 1) {
             tally.first().ifPresent(decisions -> {
                 lines.addAll(outcomes(decisions));
-                lines.addAll(toldResults());
+                lines.addAll(help());
                 decisions.record().ifPresent(record -> lines.add(closings(record)));
             });
         } else {
             tally.results()
                     .forEach((value, count) -> lines.add("decided " + value + " in " + Words.count(count, "instance")));
-            lines.addAll(toldResults());
+            lines.addAll(help());
             IntSummaryStatistics rounds = tally.rounds();
             if (rounds.getCount() > 0) {
                 lines.add(String.format(
@@ -190,8 +191,9 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         return tally.unwatched().isPresent() ? "those who told a result" : "all";
     }
 
-    private List<String> toldResults() {
+    private List<String> help() {
         List<String> lines = new ArrayList<>();
+        RuntimeHelp.fallbacks(tally.origins()).ifPresent(lines::add);
         ToldResults.count(tally.origins()).ifPresent(lines::add);
         if (tally.remembered() > 0) {
             lines.add("told: unknown for " + Words.count(tally.remembered(), "result")
@@ -255,7 +257,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         summary.put(
                 "rounds", tally.rounds().getCount() == 0 ? 0 : tally.rounds().getMax());
         Words.summarise(summary, tally.looked().held(), refuted > 0);
-        summary.putAll(ToldResults.resultKeys(tally.origins()));
+        summary.putAll(RuntimeHelp.resultKeys(tally.origins()));
         return summary;
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.cli.run;
 
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
@@ -112,13 +113,13 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         List<String> lines = new ArrayList<>();
         if (all.runs() == 1) {
             lines.addAll(outcomes());
-            lines.addAll(ToldResults.lines(all.origins()));
+            lines.addAll(RuntimeHelp.lines(all.origins()));
             lines.add(RunAnswer.closings(all.first().episode().record()));
             lines.add(Words.count(all.messages(), "message") + " sent, "
                     + all.first().counts().late() + " of them late");
         } else {
             all.results().forEach((value, count) -> lines.add("decided " + value + " in " + Words.count(count, "run")));
-            lines.addAll(ToldResults.lines(all.origins()));
+            lines.addAll(RuntimeHelp.lines(all.origins()));
             if (all.decided() > 0) {
                 List<Long> times = all.times();
                 lines.add("the last process decided at " + millis(times.get(0)) + " to "
@@ -183,7 +184,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         summary.put("rounds", all.mostRounds());
         summary.put("messages", all.messages());
         Words.summarise(summary, all.looked().held(), refuted > 0);
-        summary.putAll(ToldResults.resultKeys(all.origins()));
+        summary.putAll(RuntimeHelp.resultKeys(all.origins()));
         return summary;
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.cli.run;
 
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
@@ -165,7 +166,7 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
         String text = "SEARCHED " + Words.count(found.tried(), "schedule") + " with delays up to " + bound + ": "
                 + finding() + "\n"
                 + (found.skipped() == 0 ? "" : "  skipped: " + found.skipped() + " more, " + whySkipped() + "\n")
-                + toldResults()
+                + help()
                 + "  worst:   " + again + "\n" + run.text();
         Map<String, Object> search = new LinkedHashMap<>();
         search.put("worst", kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
@@ -174,7 +175,7 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
         Map<String, Object> summary = new LinkedHashMap<>(search);
         summary.putAll(run.summary());
         // the count of all schedules takes the place of the worst one's
-        summary.putAll(ToldResults.resultKeys(found.origins()));
+        summary.putAll(RuntimeHelp.resultKeys(found.origins()));
         search.put("origins", ToldResults.data(found.origins()));
         search.put(
                 "resultlessInPerfectRounds",
@@ -195,8 +196,8 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
                 : "with too many messages during their outages";
     }
 
-    private String toldResults() {
-        List<String> lines = new ArrayList<>(ToldResults.lines(found.origins()));
+    private String help() {
+        List<String> lines = new ArrayList<>(RuntimeHelp.lines(found.origins()));
         if (!resultless.isEmpty()) {
             lines.add("note: without telling, " + ToldResults.names(resultless) + " would have no result even after "
                     + FaultScheduleRunner.perfectPhases(found.worst().n())

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.processes;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
@@ -45,6 +46,8 @@ final class History<P extends RoundProcess<?, ?>> {
     private record Output(int round) implements Event {}
 
     private record Failed(int round, PidSet heardOf, String message, boolean inLockstep) implements Event {}
+
+    private record Helped(RuntimeRule rule) implements Event {}
 
     private record Ended(End reason) implements Event {}
 
@@ -96,6 +99,11 @@ final class History<P extends RoundProcess<?, ?>> {
             @Override
             public void output(Pid p, int round, Object value) {
                 add(instance, new Output(round), null, value);
+            }
+
+            @Override
+            public void helped(Pid p, RuntimeRule rule) {
+                add(instance, new Helped(rule), null, null);
             }
 
             @Override
@@ -185,6 +193,8 @@ final class History<P extends RoundProcess<?, ?>> {
             observer.tossed(p, it.round(), it.outcome());
         } else if (event instanceof Output it) {
             observer.output(p, it.round(), outputs.read(in));
+        } else if (event instanceof Helped it) {
+            observer.helped(p, it.rule());
         } else if (event instanceof Failed it) {
             observer.failed(p, it.round(), it.heardOf(), ProcessFailure.reported(it.message(), it.inLockstep()));
         } else {

@@ -349,7 +349,7 @@ public final class ProcessGroup implements AutoCloseable {
         }
         return outcomes.stream().allMatch(Decisions.Outcome.none()::equals)
                 ? Optional.empty()
-                : Optional.of(Decisions.of(instance, outcomes, Optional.of(record)));
+                : Optional.of(Decisions.of(instance, outcomes, Optional.empty()).recordedBy(recorder));
     }
 
     /** Kills all processes, and removes their journals and certificates. */

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
@@ -36,6 +37,7 @@ public final class ComparedRuns {
 
     private final Optional<PooledLatencies> pool;
     private final boolean lacksHistograms;
+    private final ResultOrigins origins;
 
     /** Keeps of each run only what is compared. */
     static final class Builder {
@@ -43,6 +45,7 @@ public final class ComparedRuns {
         private final DoubleStream.Builder withinRuns = DoubleStream.builder();
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
+        private ResultOrigins origins = ResultOrigins.NONE;
         boolean onlyPooled;
         final PooledRuns instances = new PooledRuns();
         final Set<List<?>> stalls = new HashSet<>();
@@ -55,6 +58,7 @@ public final class ComparedRuns {
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
+            origins = origins.plus(run.measured().origins());
             medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
             outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
                     + run.measured().get(Metric.THROUGHPUT));
@@ -71,6 +75,7 @@ public final class ComparedRuns {
         this.withinRuns = present(runs.withinRuns);
         this.decided = runs.decided.build().toArray();
         this.refuted = runs.refuted;
+        this.origins = runs.origins;
         this.throughput = runs.instances.throughput();
         this.shared = runs.shared;
         this.medians = runs.medians;
@@ -107,6 +112,11 @@ public final class ComparedRuns {
 
     private static double[] present(DoubleStream.Builder values) {
         return values.build().filter(value -> !Double.isNaN(value)).toArray();
+    }
+
+    /** Where their results came from. */
+    public ResultOrigins origins() {
+        return origins;
     }
 
     /** How many runs there are. */

@@ -94,7 +94,7 @@ final class ReportPage {
         tile(undecided, "undecided");
         tile(broken, "with a false claim");
         out.append("</ul>\n");
-        summary.toldResults().forEach(line -> paragraph(line, "told"));
+        summary.help().forEach(line -> paragraph(line, "told"));
         if (summary.sum(Metric.COLD) > 0) {
             paragraph(
                     summary.sum(Metric.COLD)
@@ -154,12 +154,20 @@ final class ReportPage {
                 "ratio to the fastest",
                 "answer",
                 "lowest");
-        groups.values().stream()
+        List<List<SettingSummary>> ranked = groups.values().stream()
                 .limit(Math.max(
                         1, MOST_ROWS / experiment.axes().get(experiment.x()).size()))
-                .forEach(settings -> ranking(settings, others));
+                .toList();
+        ranked.forEach(settings -> ranking(settings, others));
         close();
         out.append("</div>\n");
+        ranked.forEach(this::warnOfHelp);
+    }
+
+    private void warnOfHelp(List<SettingSummary> ranked) {
+        ComparisonWithBest.of(ranked, LatencyStatistic.MEAN)
+                .flatMap(best -> RuntimeHelp.warning("the fastest setting (" + label(best) + ")", best.origins()))
+                .ifPresent(warning -> paragraph(warning, "told"));
     }
 
     private void ranking(List<SettingSummary> settings, List<Key> others) {
@@ -248,7 +256,8 @@ final class ReportPage {
                 "closed by timeout",
                 "late messages",
                 "early",
-                "results told");
+                "fell back",
+"results told");
         for (SettingSummary setting : shown()) {
             double closings = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
             row(
@@ -266,7 +275,8 @@ final class ReportPage {
                     closings == 0 ? "" : number(100 * setting.sum(Metric.TIMEOUT) / closings) + " %",
                     number(setting.sum(Metric.LATE)),
                     number(setting.sum(Metric.EARLY)),
-                    ToldResults.share(setting.origins()));
+                    setting.fallbacks(),
+ToldResults.share(setting.origins()));
         }
         close();
         if (summary.settings().size() > MOST_ROWS) {

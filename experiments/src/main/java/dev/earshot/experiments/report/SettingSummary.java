@@ -1,6 +1,6 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
@@ -93,6 +93,11 @@ public record SettingSummary(
     /** Where the results of all runs came from. */
     public ResultOrigins origins() {
         return runs.stream().map(run -> run.measured().origins()).reduce(ResultOrigins.NONE, ResultOrigins::plus);
+    }
+
+    /** How many of the proposed instances fell back to timed rounds, for a cell of a table. */
+    public String fallbacks() {
+        return RuntimeHelp.share(origins(), (long) sum(Metric.PROPOSED));
     }
 
     /** The planned number of instances, over all runs. */

@@ -2,7 +2,7 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Rows;
@@ -130,14 +130,15 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         return settings.stream().map(SettingSummary::origins).reduce(ResultOrigins.NONE, ResultOrigins::plus);
     }
 
-    /** How many results were told, and which processes computed none in all runs of a setting. */
-    public List<String> toldResults() {
+    /** How much the runtime helped, and which processes computed no result in all runs of a setting. */
+    public List<String> help() {
         Map<PidSet, List<String>> labels = new LinkedHashMap<>();
         for (SettingSummary setting : settings) {
             labels.computeIfAbsent(setting.origins().onlyTold(), processes -> new ArrayList<>())
                     .add("(" + Plots.label(setting, experiment.varied()) + ")");
         }
         List<String> lines = new ArrayList<>();
+        RuntimeHelp.fallbacks(origins()).ifPresent(lines::add);
         ToldResults.count(origins()).ifPresent(lines::add);
         labels.forEach((processes, some) -> {
             String where =

@@ -1,6 +1,6 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ public final class ToldResults {
     private ToldResults() {}
 
     /** The {@link #count}, and the note on the processes that were {@link #onlyTold}. */
-    public static List<String> lines(ResultOrigins origins) {
+    static List<String> lines(ResultOrigins origins) {
         return Stream.concat(count(origins).stream(), onlyTold(origins.onlyTold(), "").stream())
                 .toList();
     }
@@ -79,7 +79,7 @@ public final class ToldResults {
     }
 
     /** The keys for the last line of an answer: the results that were told, and the runs that did not count them. */
-    public static Map<String, Object> resultKeys(ResultOrigins origins) {
+    static Map<String, Object> resultKeys(ResultOrigins origins) {
         Map<String, Object> keys = new LinkedHashMap<>();
         if (origins.told() > 0) {
             keys.put("told", origins.told());
@@ -98,6 +98,7 @@ public final class ToldResults {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("computed", counted(origins.computed(), origins.computedBy()));
         data.put("told", counted(origins.told(), origins.toldTo()));
+        data.put("fell_back", origins.fellBack());
         return data;
     }
 

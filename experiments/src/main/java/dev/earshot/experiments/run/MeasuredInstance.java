@@ -1,6 +1,6 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
@@ -126,7 +126,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         } else {
             totals.undecided(number, proposed, first, change);
         }
-        totals.results(origins);
+        totals.results(counts.hasFallenBack() ? origins.withFallback() : origins);
         if (watch == null) {
             totals.counted(counts);
         } else {

@@ -1,7 +1,7 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.experiments.ResultOrigins;
-import dev.earshot.experiments.ResultOriginsColumns;
+import dev.earshot.experiments.outcome.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOriginsColumns;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.QuantileRecorder;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -13,6 +14,7 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
     private final long[] causes = new long[Cause.values().length];
     private final int[] executed;
     private long heard;
+    private boolean hasFallenBack;
 
     RoundCounts(int n) {
         this.executed = new int[n];
@@ -35,6 +37,16 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
         heard += heardOf.size();
         causes[cause.ordinal()]++;
         executed[p.index()] = round + 1;
+    }
+
+    @Override
+    public void helped(Pid p, RuntimeRule rule) {
+        hasFallenBack |= rule == RuntimeRule.FALLBACK;
+    }
+
+    /** Whether some process has fallen back to timed rounds. */
+    boolean hasFallenBack() {
+        return hasFallenBack;
     }
 
     /** How many rounds the process has executed so far. */

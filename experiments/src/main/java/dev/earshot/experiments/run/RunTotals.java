@@ -1,7 +1,7 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.QuantileRecorder;

@@ -1,7 +1,7 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.monitor.Looked;

@@ -1,6 +1,6 @@
 package dev.earshot.experiments.stall;
 
-import dev.earshot.experiments.ResultOrigins;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.stall.ScheduleOutcome.Kind;
 import java.util.List;
 import java.util.SplittableRandom;

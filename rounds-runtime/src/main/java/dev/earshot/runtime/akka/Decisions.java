@@ -1,5 +1,7 @@
 package dev.earshot.runtime.akka;
 
+import dev.earshot.runtime.monitor.Recorder;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.Pid;
@@ -18,6 +20,7 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     private final long instance;
     private final Results results;
     private final Optional<RunRecord> record;
+    private final boolean hasFallenBack;
 
     /**
      * The outcome at one process.
@@ -36,6 +39,11 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     Decisions(long instance, Results results, Optional<RunRecord> record) {
+        this(instance, results, record, false);
+    }
+
+    private Decisions(long instance, Results results, Optional<RunRecord> record, boolean hasFallenBack) {
+        this.hasFallenBack = hasFallenBack;
         this.instance = instance;
         this.results = results;
         this.record = record;
@@ -114,6 +122,26 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     /** The record of the run, if it was recorded. */
     public Optional<RunRecord> record() {
         return record;
+    }
+
+    /**
+     * Whether some process fell back to timed rounds. That is known only of a recorded instance.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasFallenBack() {
+        return hasFallenBack;
+    }
+
+    /**
+     * The same outcomes, with what the recorder has seen.
+     *
+     * @hidden
+     */
+    @Internal
+    public Decisions<O> recordedBy(Recorder<?> recorder) {
+        return new Decisions<>(instance, results, Optional.of(recorder.record()), recorder.hasFallenBack());
     }
 
     @Override

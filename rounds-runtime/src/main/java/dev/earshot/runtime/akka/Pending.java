@@ -8,7 +8,6 @@ import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
-import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.monitor.UnfinishedRun;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -192,7 +191,8 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
         if (obstacle.isPresent()) {
             decisions.fail(obstacle.get());
         } else {
-            decisions.end(new Decisions<>(number, results, record()));
+            Decisions<O> outcomes = new Decisions<>(number, results, Optional.empty());
+            decisions.end(recorder == null ? outcomes : outcomes.recordedBy(recorder));
         }
     }
 
@@ -245,10 +245,6 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
                 complete();
             }
         }
-    }
-
-    private Optional<RunRecord> record() {
-        return recorder == null ? Optional.empty() : Optional.of(recorder.record());
     }
 
     @Override

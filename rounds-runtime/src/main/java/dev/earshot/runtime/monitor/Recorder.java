@@ -1,5 +1,7 @@
 package dev.earshot.runtime.monitor;
 
+import dev.earshot.specs.api.Internal;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
@@ -30,6 +32,8 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     private final List<RecordedCoins.Toss> coins = new ArrayList<>();
     private final Map<Integer, List<HeardOfSets.Altered>> altered = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
+
+    private boolean hasFallenBack;
 
     private static final class Line {
         final List<RunRecord.Closed> rounds = new ArrayList<>();
@@ -112,6 +116,23 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     @Override
     public synchronized void learned(Pid p, Object value) {
         lines.get(p.index()).told = value;
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public synchronized void helped(Pid p, RuntimeRule rule) {
+        hasFallenBack |= rule == RuntimeRule.FALLBACK;
+    }
+
+    /**
+     * Whether some process has fallen back to timed rounds.
+     *
+     * @hidden
+     */
+    @Internal
+    public synchronized boolean hasFallenBack() {
+        return hasFallenBack;
     }
 
     @Override

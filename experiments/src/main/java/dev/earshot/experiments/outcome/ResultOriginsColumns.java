@@ -1,4 +1,4 @@
-package dev.earshot.experiments;
+package dev.earshot.experiments.outcome;
 
 import dev.earshot.specs.PidSet;
 import java.util.BitSet;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ResultOriginsColumns {
     /** The names of the columns. */
-    public static final List<String> NAMES = List.of("computed", "told", "computed_by", "told_to");
+    public static final List<String> NAMES = List.of("computed", "told", "computed_by", "told_to", "fell_back");
 
     /** Six digits are more than any group has, and bound the memory that a damaged file can ask for. */
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,6})(?:-([0-9]{1,6}))?");
@@ -29,7 +29,7 @@ public final class ResultOriginsColumns {
                         Long.toString(origins.computed()),
                         Long.toString(origins.told()),
                         ranges(origins.computedBy()),
-                        ranges(origins.toldTo()))
+                        ranges(origins.toldTo()), Long.toString(origins.fellBack()))
                 : UNCOUNTED;
     }
 
@@ -42,7 +42,7 @@ public final class ResultOriginsColumns {
         return texts.equals(UNCOUNTED)
                 ? ResultOrigins.UNCOUNTED_RUN
                 : new ResultOrigins(
-                        count(texts.get(0)), count(texts.get(1)), processes(texts.get(2)), processes(texts.get(3)), 0);
+                        count(texts.get(0)), count(texts.get(1)), processes(texts.get(2)), processes(texts.get(3)), count(texts.get(4)), 0);
     }
 
     private static long count(String text) {

@@ -1,5 +1,6 @@
-package dev.earshot.experiments;
+package dev.earshot.experiments.outcome;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.specs.Pid;
@@ -14,19 +15,20 @@ import org.jspecify.annotations.NullMarked;
  * @param told how many they were told
  * @param computedBy the processes that computed at least one
  * @param toldTo the processes that were told at least one
+ * @param fellBack how many of the instances fell back to timed rounds, at some process
  * @param uncountedRuns how many runs are missing from these figures, because the release that stored them kept none
  */
 @NullMarked
-public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet toldTo, long uncountedRuns) {
+public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet toldTo, long fellBack, long uncountedRuns) {
     /** Of no results. */
-    public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0);
+    public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0);
 
     /** Of one stored run that does not say where its results came from. */
-    public static final ResultOrigins UNCOUNTED_RUN = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 1);
+    public static final ResultOrigins UNCOUNTED_RUN = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 1);
 
     /** Those of a simulated instance so far. */
     public static ResultOrigins of(Episode<?> episode) {
-        ResultOrigins origins = NONE;
+        ResultOrigins origins = episode.help().contains(RuntimeRule.FALLBACK) ? NONE.withFallback() : NONE;
         for (Pid p : PidSet.all(episode.inputs().size())) {
             Optional<Episode.Result> result = episode.result(p.index());
             if (result.isPresent()) {
@@ -38,7 +40,7 @@ public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet 
 
     /** Those of an instance in real time, without the results of {@linkplain #ofUnknownOrigin unknown origin}. */
     public static ResultOrigins of(Decisions<?> decisions) {
-        ResultOrigins origins = NONE;
+        ResultOrigins origins = decisions.hasFallenBack() ? NONE.withFallback() : NONE;
         for (Pid p : PidSet.all(decisions.outcomes().size()).minus(ofUnknownOrigin(decisions))) {
             if (decisions.of(p).value().isPresent()) {
                 origins = hasComputed(decisions, p) ? origins.withComputed(p) : origins.withTold(p);
@@ -77,12 +79,17 @@ public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet 
 
     /** With a further result, which this process computed. */
     public ResultOrigins withComputed(Pid p) {
-        return new ResultOrigins(computed + 1, told, computedBy.with(p), toldTo, uncountedRuns);
+        return new ResultOrigins(computed + 1, told, computedBy.with(p), toldTo, fellBack, uncountedRuns);
     }
 
     /** With a further result, which this process was told. */
     public ResultOrigins withTold(Pid p) {
-        return new ResultOrigins(computed, told + 1, computedBy, toldTo.with(p), uncountedRuns);
+        return new ResultOrigins(computed, told + 1, computedBy, toldTo.with(p), fellBack, uncountedRuns);
+    }
+
+    /** With a further instance that fell back to timed rounds. */
+    public ResultOrigins withFallback() {
+        return new ResultOrigins(computed, told, computedBy, toldTo, fellBack + 1, uncountedRuns);
     }
 
     /** Those of both. */
@@ -92,6 +99,7 @@ public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet 
                 told + other.told,
                 computedBy.or(other.computedBy),
                 toldTo.or(other.toldTo),
+fellBack + other.fellBack,
                 uncountedRuns + other.uncountedRuns);
     }
 

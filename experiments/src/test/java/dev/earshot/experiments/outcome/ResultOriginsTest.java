@@ -1,4 +1,4 @@
-package dev.earshot.experiments;
+package dev.earshot.experiments.outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
