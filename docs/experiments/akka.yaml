@@ -9,3 +9,4 @@ instances: 2
 engine: simulated
 repetitions: 100
 x: delay
+rules: 0.6

@@ -8,3 +8,4 @@ delay: exponential(1ms, mean 4ms)
 timeout: 500ms
 instances: 50
 repetitions: 20
+rules: 0.6

@@ -12,3 +12,4 @@ instances: 100
 limit: 600s
 repetitions: 40
 x: timeout
+rules: 0.6

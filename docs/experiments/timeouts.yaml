@@ -9,3 +9,4 @@ crash: [none, p0]
 timeout: [2ms, 5ms, 10ms, 20ms, 50ms, 100ms, 200ms]
 repetitions: 100
 limit: 20s
+rules: 0.6

@@ -8,3 +8,4 @@ delay: 5ms
 loss: [0.1, 0.2]
 limit: 7ms
 repetitions: 5000
+rules: plain

@@ -8,3 +8,4 @@ delay: exponential(0ms, mean 10ms)
 timeout: never
 catch-up: never
 repetitions: 5000
+rules: plain

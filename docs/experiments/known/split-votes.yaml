@@ -9,3 +9,4 @@ timeout: random(150ms, 250ms)
 catch-up: first
 limit: 300ms
 repetitions: 10000
+rules: plain

@@ -106,7 +106,7 @@ class ToldResultsTest {
         assertThat(answer.at("/result/told").asInt()).isEqualTo(6);
         assertThat(answer.at("/simulate/origins"))
                 .hasToString("{\"computed\":{\"results\":2,\"processes\":[\"p0\"]},"
-                        + "\"told\":{\"results\":6,\"processes\":[\"p1\",\"p2\",\"p3\"]}}");
+                        + "\"told\":{\"results\":6,\"processes\":[\"p1\",\"p2\",\"p3\"]},\"fell_back\":0}");
     }
 
     @Test
@@ -148,7 +148,8 @@ class ToldResultsTest {
     @Test
     void a_search_does_not_blame_an_algorithm_that_lets_all_decide() throws IOException {
         assertThat(ran(folder, "simulate OneThirdRule --n 4 --worst --runs 30").out())
-                .containsPattern("stable\n  told: [0-9]+ of [0-9]+ results came from another process\n  worst: ");
+                .containsPattern(
+                        "stable\n  fallback: .*\n  told: [0-9]+ of [0-9]+ results came from another process\n  worst: ");
     }
 
     @Tag("medium")
@@ -164,7 +165,7 @@ class ToldResultsTest {
     @Test
     void a_shard_whose_counts_are_damaged_is_refused() throws IOException {
         shards(folder, SIMULATE + " --runs 2 --out e", 1);
-        rewrite(folder.resolve("e/shards/simulate-0-of-1.shard"), text -> text.replace("\t1-3\n", "\t3-1\n"));
+        rewrite(folder.resolve("e/shards/simulate-0-of-1.shard"), text -> text.replace("\t1-3\t", "\t3-1\t"));
 
         Ran merged = ran(folder, "merge e");
 
@@ -220,7 +221,7 @@ class ToldResultsTest {
 
         assertThat(repeated.out()).contains("RESULT ").doesNotContain("unknown", "uncounted");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(0))
-                .endsWith(",time_series,computed,told,computed_by,told_to");
+                .endsWith(",time_series,computed,told,computed_by,told_to,fell_back");
     }
 
     /** These files are of version 3 of shards and version 4 of the columns. They are never edited. */
@@ -234,7 +235,7 @@ class ToldResultsTest {
                 .contains("  told: 3 of 12 results came from another process\n  note: p3 never computed a result"
                         + " itself, and was only told; it may have lagged behind, or the algorithm may not let it"
                         + " decide\n")
-                .endsWith(" told=3\n");
+                .endsWith(" fell_back=3 told=3\n");
         if (command.equals("experiment")) {
             assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(FROZEN.resolve("experiment/runs.csv"));
         }

@@ -101,7 +101,7 @@ public enum Key {
             "load",
             "How instances follow each other",
             "sequential",
-            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s"),
+            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s, where rate(0/s) or window(0) is a pause"),
     /** How many instances a run has. */
     INSTANCES("instances", "How many instances a run has", "1", "a whole number from 1 on"),
     /** When a run is given up. */
@@ -148,6 +148,8 @@ public enum Key {
             "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser"),
     /** Which rules the runtime follows. */
     RULES("rules", "The rules that the runtime follows", RuleSet.DEFAULT.row(), RuleSet.FORMS),
+    /** When an instance ends. */
+    END("end", "Whose results end an instance, for its latency and for a closed loop", "all", "all, majority or first"),
     /** For how long instances are proposed. */
     DURATION("duration", "For how long instances are proposed", "none", "none, or a time such as 10s"),
     /** Which part of the instances is monitored. */
@@ -237,7 +239,7 @@ public enum Key {
 
     /** Whether the seeds of a run depend on this value. */
     boolean isInSeed(String value) {
-        if (this == MONITOR || this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
+        if (this == MONITOR || this == END || this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
             return false;
         }
         return !LATER_ADDED.contains(this) || !value.equals(byDefault);

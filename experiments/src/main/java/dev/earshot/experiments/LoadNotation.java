@@ -10,6 +10,9 @@ import org.jspecify.annotations.NullMarked;
 /** Reads loads such as {@code window(20)} and {@code rate(100/s) + rate(300/s)@2s..4s}. */
 @NullMarked
 final class LoadNotation {
+    private static final Load NO_ARRIVALS = new Load(Integer.MAX_VALUE, 0);
+    private static final Load NO_WINDOW = new Load(0, 0);
+
     private LoadNotation() {}
 
     static Load load(String text) {
@@ -21,8 +24,8 @@ final class LoadNotation {
             if (parts.length != 2) {
                 throw new IllegalArgumentException("the step '" + terms[i].strip() + "' needs one time, such as @2s");
             }
-            Load step = steady(parts[0].strip());
-            if ((step.rate() > 0) != (first.rate() > 0)) {
+            Load step = step(parts[0].strip());
+            if ((step.rate() > 0 || step.equals(NO_ARRIVALS)) != (first.rate() > 0)) {
                 throw new IllegalArgumentException("the steps must be all rates or all windows");
             }
             String[] times = parts[1].split("\\.\\.", 2);
@@ -36,9 +39,27 @@ final class LoadNotation {
             if (times.length == 2) {
                 steps.put(to, steps.isEmpty() ? first : steps.lastEntry().getValue());
             }
+            if (from == 0 && isPause(step)) {
+                throw new IllegalArgumentException("a pause must begin after the start of the run");
+            }
             steps.put(from, step);
         }
+        if (!steps.isEmpty() && isPause(steps.lastEntry().getValue())) {
+            throw new IllegalArgumentException("the last pause never ends, so give it an interval such as @2s..3s");
+        }
         return new Load(first.window(), first.rate(), steps);
+    }
+
+    private static boolean isPause(Load step) {
+        return step.equals(NO_ARRIVALS) || step.equals(NO_WINDOW);
+    }
+
+    private static Load step(String text) {
+        NamedValues call = NamedValues.of(text);
+        if (call.is("window", 1) && call.value(0, "size").equals("0")) {
+            return NO_WINDOW;
+        }
+        return call.is("rate", 1) && call.values().get(0).matches("0+(\\.0+)?/s") ? NO_ARRIVALS : steady(text);
     }
 
     private static Load steady(String text) {

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.runtime.faults.Adversary;
 import dev.earshot.runtime.faults.Capacity;
 import dev.earshot.runtime.faults.Clocks;
@@ -124,7 +125,7 @@ public record Parameters(
 
         /** The time of the next arrival. Arrivals have no memory, so a wait that crosses a step is drawn again. */
         public long nextArrival(long now, RandomGenerator random) {
-            long wait = at(now).untilNext(random);
+            long wait = at(now).rate() == 0 ? Long.MAX_VALUE : at(now).untilNext(random);
             long step = nextStep(now);
             return wait < step - now ? now + wait : step == Long.MAX_VALUE ? step : nextArrival(step, random);
         }
@@ -287,7 +288,8 @@ public record Parameters(
                     read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
             boolean former = rules.row().equals(RuleSet.RELEASE_0_5.row());
             double monitored = Objects.requireNonNullElse(read(Key.MONITOR, Reading::share), 1.0);
-            RunDesign whole = new RunDesign(0, 0, paired, duration, former, monitored);
+            InstanceEnd end = Objects.requireNonNullElse(read(Key.END, InstanceEnd::parse), InstanceEnd.ALL);
+            RunDesign whole = new RunDesign(0, 0, paired, duration, end, former, monitored);
             RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.runtime.notation.NamedValues;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -12,16 +13,23 @@ import org.jspecify.annotations.Nullable;
  * @param warmNanos instances proposed before this time are the warm-up
  * @param paired whether settings share their random numbers
  * @param duration for how many nanoseconds instances are proposed; 0 if their number is given
+ * @param end when an instance ends
  * @param former whether runs are made and measured as in release 0.5.0
  * @param monitored the probability with which an instance is monitored
  */
 @NullMarked
 public record RunDesign(
-        int warmInstances, long warmNanos, boolean paired, long duration, boolean former, double monitored) {
+        int warmInstances,
+        long warmNanos,
+        boolean paired,
+        long duration,
+        InstanceEnd end,
+        boolean former,
+        double monitored) {
     /** The value of {@link Key#RANDOM_NUMBERS} that pairs runs. */
     public static final String SHARED = "shared";
 
-    static final RunDesign PLAIN = new RunDesign(0, 0, false, 0, false, 1);
+    static final RunDesign PLAIN = new RunDesign(0, 0, false, 0, InstanceEnd.ALL, false, 1);
 
     /** Reads a warm-up. The instances and the limit are null if they are wrong themselves. */
     RunDesign withWarmUp(String warmUp, @Nullable Integer instances, @Nullable Duration limit) {
@@ -33,7 +41,7 @@ public record RunDesign(
             if (instances != null && count >= instances) {
                 throw new IllegalArgumentException("that leaves nothing to measure, since instances is " + instances);
             }
-            return new RunDesign(count, 0, paired, duration, former, monitored);
+            return new RunDesign(count, 0, paired, duration, end, former, monitored);
         }
         Duration time = NamedValues.plain(warmUp);
         if (duration > 0 && time.toNanos() >= duration) {
@@ -42,7 +50,7 @@ public record RunDesign(
         if (limit != null && time.compareTo(limit) >= 0) {
             throw new IllegalArgumentException("that leaves nothing to measure before the limit");
         }
-        return new RunDesign(0, time.toNanos(), paired, duration, former, monitored);
+        return new RunDesign(0, time.toNanos(), paired, duration, end, former, monitored);
     }
 
     /** Whether the instance with this number, counted from 1, and this time of proposal belongs to the warm-up. */

@@ -1,8 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.outcome.ResultOrigins;
-import dev.earshot.experiments.report.ToldResults;
-import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Words;
@@ -11,12 +8,15 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
 import dev.earshot.experiments.report.Criterion;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.Summary;
+import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;

@@ -1,6 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
@@ -8,6 +7,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;

@@ -1,17 +1,17 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.outcome.ResultOrigins;
-import dev.earshot.experiments.report.ToldResults;
-import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
+import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;

@@ -27,6 +27,7 @@ public final class SettingOptions {
             Key.LOAD,
             Key.INSTANCES,
             Key.DURATION,
+            Key.END,
             Key.SYNCHRONY,
             Key.ENGINE,
             Key.MONITOR);

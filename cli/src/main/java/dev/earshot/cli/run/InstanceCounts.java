@@ -1,7 +1,7 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.stall.StallDiagnosis;
 import dev.earshot.runtime.akka.ClaimBrokenException;
 import dev.earshot.runtime.akka.Decisions;

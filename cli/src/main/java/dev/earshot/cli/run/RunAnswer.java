@@ -1,6 +1,5 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
@@ -8,6 +7,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.core.Cause;

@@ -1,6 +1,5 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
@@ -11,6 +10,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.RunFacts;

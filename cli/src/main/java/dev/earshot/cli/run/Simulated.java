@@ -1,7 +1,7 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.RoundProcess;

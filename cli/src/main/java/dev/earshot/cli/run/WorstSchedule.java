@@ -1,6 +1,5 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
@@ -12,6 +11,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.stall.FaultScheduleRunner;
 import dev.earshot.experiments.stall.FaultScheduleSpace;

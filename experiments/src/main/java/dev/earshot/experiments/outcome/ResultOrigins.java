@@ -1,7 +1,7 @@
 package dev.earshot.experiments.outcome;
 
-import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.akka.Decisions;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param uncountedRuns how many runs are missing from these figures, because the release that stored them kept none
  */
 @NullMarked
-public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet toldTo, long fellBack, long uncountedRuns) {
+public record ResultOrigins(
+        long computed, long told, PidSet computedBy, PidSet toldTo, long fellBack, long uncountedRuns) {
     /** Of no results. */
     public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0);
 
@@ -99,7 +100,7 @@ public record ResultOrigins(long computed, long told, PidSet computedBy, PidSet 
                 told + other.told,
                 computedBy.or(other.computedBy),
                 toldTo.or(other.toldTo),
-fellBack + other.fellBack,
+                fellBack + other.fellBack,
                 uncountedRuns + other.uncountedRuns);
     }
 

@@ -29,7 +29,8 @@ public final class ResultOriginsColumns {
                         Long.toString(origins.computed()),
                         Long.toString(origins.told()),
                         ranges(origins.computedBy()),
-                        ranges(origins.toldTo()), Long.toString(origins.fellBack()))
+                        ranges(origins.toldTo()),
+                        Long.toString(origins.fellBack()))
                 : UNCOUNTED;
     }
 
@@ -42,7 +43,12 @@ public final class ResultOriginsColumns {
         return texts.equals(UNCOUNTED)
                 ? ResultOrigins.UNCOUNTED_RUN
                 : new ResultOrigins(
-                        count(texts.get(0)), count(texts.get(1)), processes(texts.get(2)), processes(texts.get(3)), count(texts.get(4)), 0);
+                        count(texts.get(0)),
+                        count(texts.get(1)),
+                        processes(texts.get(2)),
+                        processes(texts.get(3)),
+                        count(texts.get(4)),
+                        0);
     }
 
     private static long count(String text) {

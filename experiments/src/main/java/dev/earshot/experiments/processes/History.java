@@ -1,6 +1,5 @@
 package dev.earshot.experiments.processes;
 
-import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
@@ -9,6 +8,7 @@ import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;

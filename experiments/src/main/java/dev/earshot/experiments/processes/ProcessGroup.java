@@ -223,8 +223,14 @@ public final class ProcessGroup implements AutoCloseable {
 
     /** Starts an instance with the inputs of p0, p1, … For one thread. */
     public CompletionStage<Decisions<Object>> propose(List<Object> inputs) {
-        CompletableFuture<Decisions<Object>> decisions =
-                client.propose(first + proposed.size(), inputs).toCompletableFuture();
+        return proposeWatching(inputs, () -> {});
+    }
+
+    /** The same, and calls back for the result of each process, on another thread. */
+    public CompletionStage<Decisions<Object>> proposeWatching(List<Object> inputs, Runnable onResult) {
+        CompletableFuture<Decisions<Object>> decisions = client.proposeWatching(
+                        first + proposed.size(), inputs, onResult)
+                .toCompletableFuture();
         proposed.add(new Proposed(inputs, decisions));
         decisions.thenAccept(told -> {
             if (told.outcomes().stream().anyMatch(outcome -> outcome.failure().isPresent())) {

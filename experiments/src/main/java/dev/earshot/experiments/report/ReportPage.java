@@ -4,6 +4,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Metric;
@@ -108,10 +109,17 @@ final class ReportPage {
                         + (summary.monitoring().isEmpty() ? "every simulated run" : "those instances")
                         + (broken == 0 ? "; none was false. " : ". ")
                         + "Reachable claims were not checked, and termination only where its good rounds occurred. "
-                        + "A latency lasts from the proposal of an instance until the last process that is up has a result;"
+                        + "A latency lasts from the proposal of an instance until " + ends() + ";"
                         + " an undecided one is longer than any. Latencies and throughput are over all instances after any warm-up."
                         + " Bars and brackets are 95 % confidence intervals, with the run as the unit.",
                 "muted");
+    }
+
+    private String ends() {
+        List<String> ends = experiment.axes().get(Key.END);
+        return ends.size() == 1
+                ? InstanceEnd.parse(ends.get(0)).condition()
+                : "it has the results that the key end names";
     }
 
     private void tile(long figure, String label) {
@@ -257,7 +265,7 @@ final class ReportPage {
                 "late messages",
                 "early",
                 "fell back",
-"results told");
+                "results told");
         for (SettingSummary setting : shown()) {
             double closings = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
             row(
@@ -276,7 +284,7 @@ final class ReportPage {
                     number(setting.sum(Metric.LATE)),
                     number(setting.sum(Metric.EARLY)),
                     setting.fallbacks(),
-ToldResults.share(setting.origins()));
+                    ToldResults.share(setting.origins()));
         }
         close();
         if (summary.settings().size() > MOST_ROWS) {

@@ -1,7 +1,7 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;

@@ -2,8 +2,8 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.run.Run;

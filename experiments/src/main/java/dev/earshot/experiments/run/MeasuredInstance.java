@@ -1,11 +1,14 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.CutWatch;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -25,7 +28,14 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     private final CutWatch<P> watch;
 
     private final RunObserver<P> observer;
+    private final InstanceEnd end;
+    private final boolean goesQuiet;
     private int missing;
+    private boolean hasEndedEarly;
+    /** The rounds that the last process had executed when it had its result. */
+    private int lastRounds;
+
+    private Runnable whenOver = () -> {};
     private ResultOrigins origins = ResultOrigins.NONE;
     private int lastProcess;
     private double first = Double.POSITIVE_INFINITY;
@@ -40,12 +50,15 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
      */
     MeasuredInstance(
             long number,
+            Parameters parameters,
             Protocol<P> protocol,
             List<Object> inputs,
             Simulation<P> simulation,
             RunObserver<P> also,
             boolean monitored) {
         this.number = number;
+        this.end = parameters.design().end();
+        this.goesQuiet = parameters.rules().has(RuntimeRule.QUIET);
         this.inputs = inputs;
         this.simulation = simulation;
         this.proposed = simulation.now();
@@ -59,19 +72,23 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     @Override
     public void output(int process, int round, Object value) {
         origins = origins.withComputed(Pid.of(process));
-        hasResult(process);
+        hasResult(process, round + 1);
     }
 
     @Override
     public void learned(int process, int from, Object value) {
         origins = origins.withTold(Pid.of(process));
-        hasResult(process);
+        hasResult(process, counts.executed(process));
     }
 
-    private void hasResult(int process) {
-        last = simulation.now();
-        lastProcess = process;
-        first = Math.min(first, last);
+    private void hasResult(int process, int rounds) {
+        if (!hasEndedEarly) {
+            last = simulation.now();
+            lastProcess = process;
+            first = Math.min(first, last);
+            lastRounds = rounds;
+            hasEndedEarly = end.isEarlyAt((int) (origins.computed() + origins.told()), inputs.size());
+        }
         told();
     }
 
@@ -95,12 +112,23 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     private void told() {
         if (--missing == 0) {
             simulation.over(number);
+            whenOver.run();
         }
     }
 
     /** Whether every process has told what became of it. */
     boolean isOver() {
         return missing <= 0;
+    }
+
+    /** Whether it has the results that end it before all processes have one. */
+    boolean hasEndedEarly() {
+        return hasEndedEarly;
+    }
+
+    /** Runs the action, in the middle of an event, when the instance becomes {@linkplain #isOver over}. */
+    void whenOver(Runnable action) {
+        whenOver = action;
     }
 
     @Override
@@ -121,8 +149,10 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
 
     /** Tells the totals what came of it, at the end of the run. */
     void addTo(RunTotals totals, long change) {
-        if (isOver() && origins.computed() + origins.told() > 0 && failure == null) {
-            totals.decided(number, proposed, first, last, counts.executed(lastProcess), change);
+        if ((hasEndedEarly || isOver()) && origins.computed() + origins.told() > 0 && failure == null) {
+            // stored studies include the rounds that the last process closes before it goes quiet
+            int rounds = goesQuiet && !hasEndedEarly ? counts.executed(lastProcess) : lastRounds;
+            totals.decided(number, proposed, first, last, rounds, change);
         } else {
             totals.undecided(number, proposed, first, change);
         }

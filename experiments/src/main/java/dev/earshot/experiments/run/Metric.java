@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 
 /**
  * The quantities measured in a run. A latency of an instance lasts from its proposal, or from when that was due if
- * instances arrive with a rate, until the last process that is up has a result.
+ * instances arrive with a rate, until it {@linkplain dev.earshot.experiments.outcome.InstanceEnd ends}.
  */
 public enum Metric {
     /** How many instances were proposed. */
     PROPOSED("proposed", "instances proposed, or due, before the limit"),
-    /** In how many of them every process that is up has a result. */
-    DECIDED("decided", "instances in which every process that is up had a result before the limit"),
+    /** How many of them have ended with results. */
+    DECIDED("decided", "instances that had the results which end them before the limit"),
     /** The median of latencies. */
     LATENCY("latency_ns", "median latency of the run's instances; an undecided instance counts as inf"),
     /** A high quantile of latencies. */
@@ -25,7 +25,7 @@ public enum Metric {
     /** After the network has changed. */
     AFTER_CHANGE("after_change_ns", "median time from change-at to the decision, over the instances open at change-at"),
     /** Rounds. */
-    ROUNDS("rounds", "median number of rounds of the last process to decide, over decided instances"),
+    ROUNDS("rounds", "median number of rounds of the process whose result ended the instance, over decided instances"),
     /** Phases. */
     PHASES("phases", "the same in phases"),
     /** Cost. */

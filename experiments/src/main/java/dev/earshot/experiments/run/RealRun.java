@@ -1,8 +1,8 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.ProcessGroup;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.runtime.akka.ClaimBrokenException;
@@ -23,25 +23,29 @@ import dev.earshot.specs.ProtocolException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
  * One run on Akka, in real time, in this JVM or in one for each process, with the same delays and losses as a simulated
- * one. The latency is seen from outside: until the stage of the proposal is complete. If instances arrive at a rate,
+ * one. The latency is seen from outside: until the stage of the proposal is complete, or until the result
+ * that ends the instance earlier. If instances arrive at a rate,
  * latency starts when an instance is due, even if this JVM stalls and proposes it later. Otherwise instances that
  * arrive at a bad moment would not count (G. Tene, "How not to measure latency", 2013, calls that coordinated
  * omission).
@@ -50,8 +54,21 @@ final class RealRun {
     /** An instance, counted from 1, and when it was due. */
     private record Due(long number, long at) {}
 
-    /** An instance that has come to its end; the decisions are null if a claim was false. */
-    private record Finished(Due due, long at, Decisions<Object> decisions, Throwable thrown) {}
+    /** What the threads of the group report of an instance. */
+    private sealed interface Event {
+        Due due();
+    }
+
+    /** An instance has the results that end it, and other processes go on. */
+    private record EndedEarly(Due due) implements Event {}
+
+    /** An instance that all processes are done with; the decisions are null if a claim was false. */
+    private record Finished(Due due, long at, Decisions<Object> decisions, Throwable thrown) implements Event {}
+
+    /** Starts instances, and calls back for each result. */
+    private interface Proposals {
+        CompletionStage<Decisions<Object>> propose(List<Object> inputs, Runnable onResult);
+    }
 
     /** New JVMs run this many instances before anything is measured. */
     private static final int WARM_UP = 300;
@@ -60,7 +77,10 @@ final class RealRun {
     private final LongSupplier clock;
     private final SplittableRandom random;
     private final RunTotals totals;
-    private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    /** When open instances ended early, if that was before the limit. */
+    private final Map<Due, Long> earlyEnds = new ConcurrentHashMap<>();
+
     private final List<Due> open = new ArrayList<>();
     private final Faults faults;
     private final long coins;
@@ -113,12 +133,14 @@ final class RealRun {
             Group<Object, Object> group = faulty.group();
             start = clock.getAsLong();
             faulty.begin();
-            propose(group::propose, group::hasFailed, this::close);
+            propose(group::proposeWatching, group::hasFailed, this::close);
             status = group.status().toCompletableFuture().join();
         }
         // where the code of a process threw and others waited for it, that is told when they have stopped
-        for (Finished end = finished.poll(); end != null; end = finished.poll()) {
-            close(end);
+        for (Event event = events.poll(); event != null; event = events.poll()) {
+            if (event instanceof Finished end) {
+                close(end);
+            }
         }
 
         Counters.Counts counts = status.stream()
@@ -147,7 +169,7 @@ final class RealRun {
             start = clock.getAsLong();
             Map<Long, Finished> ended = new HashMap<>();
             propose(
-                    group::propose,
+                    group::proposeWatching,
                     group::hasFailed,
                     end -> ended.put(end.decisions().instance(), end));
             down = group.down();
@@ -170,6 +192,7 @@ final class RealRun {
 
     private Measurements measured(Traffic traffic) {
         long limit = parameters.limit().toNanos();
+        closeTrailing();
         long unproposed = parameters.load().rate() > 0 && hasMore(arrival) ? arrival : limit;
         totals.ends(open.isEmpty() ? unproposed : open.get(0).at());
         open.forEach(due -> totals.undecided(due.number(), due.at(), Double.POSITIVE_INFINITY, change));
@@ -177,31 +200,39 @@ final class RealRun {
         return totals.measured(traffic);
     }
 
+    /** Instances that ended early are decided, although some process never came by a result. */
+    private void closeTrailing() {
+        List<Due> trailing = open.stream().filter(earlyEnds::containsKey).toList();
+        trailing.forEach(
+                due -> totals.decided(due.number(), due.at(), Double.NaN, earlyEnds.get(due), Double.NaN, change));
+        open.removeAll(new HashSet<>(trailing));
+    }
+
     /** Proposes what the load allows until all have ended or the time is up. */
-    private void propose(
-            Function<List<Object>, CompletionStage<Decisions<Object>>> group,
-            BooleanSupplier failed,
-            Consumer<Finished> ends)
-            throws InterruptedException {
+    private void propose(Proposals group, BooleanSupplier failed, Consumer<Finished> ends) throws InterruptedException {
         long limit = parameters.limit().toNanos();
         int ended = 0;
+        Set<Due> inWindow = new HashSet<>();
         while (true) {
             long now = now();
             boolean more = hasMore(parameters.load().rate() > 0 ? arrival : now);
             if ((ended == proposed && !more) || now >= limit || failed.getAsBoolean()) {
                 return;
             }
-            boolean room = more && proposed - ended < parameters.load().at(now).window();
+            boolean room = more && inWindow.size() < parameters.load().at(now).window();
             if (room && now >= arrival) {
-                proposeOne(group, parameters.load().rate() > 0 ? arrival : now);
+                inWindow.add(proposeOne(group, parameters.load().rate() > 0 ? arrival : now));
                 next();
                 continue;
             }
             long until = Math.min(limit, room ? arrival : parameters.load().nextStep(now));
-            Finished next = finished.poll(until - now, TimeUnit.NANOSECONDS);
+            Event next = events.poll(until - now, TimeUnit.NANOSECONDS);
             if (next != null) {
+                inWindow.remove(next.due());
+            }
+            if (next instanceof Finished end) {
                 ended++;
-                ends.accept(next);
+                ends.accept(end);
             }
         }
     }
@@ -231,12 +262,25 @@ final class RealRun {
         }
     }
 
-    private void proposeOne(Function<List<Object>, CompletionStage<Decisions<Object>>> group, long at) {
+    private Due proposeOne(Proposals group, long at) {
         Due due = new Due(proposed + 1L, at);
         List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
         open.add(due);
-        group.apply(inputs)
-                .whenComplete((decisions, thrown) -> finished.add(new Finished(due, now(), decisions, thrown)));
+        AtomicInteger results = new AtomicInteger();
+        group.propose(inputs, () -> hasResult(due, results.incrementAndGet()))
+                .whenComplete((decisions, thrown) -> events.add(new Finished(due, now(), decisions, thrown)));
+        return due;
+    }
+
+    /** Called on a thread of the group. */
+    private void hasResult(Due due, int result) {
+        if (parameters.design().end().isEarlyAt(result, parameters.n())) {
+            long at = now();
+            if (at < parameters.limit().toNanos()) {
+                earlyEnds.put(due, at);
+                events.add(new EndedEarly(due));
+            }
+        }
     }
 
     private static Throwable cause(Throwable thrown) {
@@ -289,6 +333,7 @@ final class RealRun {
             return;
         }
         open.remove(end.due());
+        Long early = earlyEnds.remove(end.due());
         if (thrown != null || undefined.isPresent()) {
             undefined.ifPresentOrElse(this::broken, () -> failed(thrown));
             totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
@@ -302,7 +347,10 @@ final class RealRun {
                         .max()
                         .orElse(-1)
                 + 1;
-        if (some) {
+        if (early != null) {
+            // a real run does not know whose result that was
+            totals.decided(end.due().number(), end.due().at(), Double.NaN, early, Double.NaN, change);
+        } else if (some) {
             totals.decided(end.due().number(), end.due().at(), Double.NaN, end.at(), rounds, change);
         } else {
             totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);

@@ -1,9 +1,9 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;

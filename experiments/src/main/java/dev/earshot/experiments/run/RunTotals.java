@@ -113,22 +113,24 @@ final class RunTotals {
         }
     }
 
-    /** An instance was decided by all; times from the start of the run. */
-    void decided(long number, long proposed, double first, long last, int executedRounds, long change) {
+    /** An instance has ended with results; times from the start of the run. Unknown rounds are not a number. */
+    void decided(long number, long proposed, double first, long last, double executedRounds, long change) {
         decided++;
         longest = Math.max(longest, last - proposed);
         // an open loop proposes its first instance at once, on top of its rate
         plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().rate() > 0 ? 0 : 1);
         ended(number, proposed, (double) last - proposed, executedRounds);
         addFirst(first - proposed);
-        rounds.add((double) executedRounds);
+        if (!Double.isNaN(executedRounds)) {
+            rounds.add(executedRounds);
+        }
         lastDecision = Math.max(lastDecision, last);
         if (change >= proposed && change <= last) {
             afterChange.add((double) last - change);
         }
     }
 
-    /** An instance was not decided by all before the limit; the first result came at this time, or never. */
+    /** An instance has not ended before the limit; the first result came at this time, or never. */
     void undecided(long number, long proposed, double first, long change) {
         ended(number, proposed, cutOff ? Double.NaN : Double.POSITIVE_INFINITY, Double.NaN);
         if (cutOff) {

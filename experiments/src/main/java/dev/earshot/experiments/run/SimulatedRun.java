@@ -11,8 +11,10 @@ import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -43,6 +45,11 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final Watcher<P> watcher;
     private final Simulation<P> simulation;
     private final List<MeasuredInstance<P>> open = new ArrayList<>();
+    /** The instances that have ended for the load, and in which some process still has no result. */
+    private final Set<MeasuredInstance<P>> trailing = new LinkedHashSet<>();
+    /** Those of them that the last event has finished. */
+    private final List<MeasuredInstance<P>> finished = new ArrayList<>();
+
     private final RunTotals totals;
     private final long limit;
     private final long change;
@@ -96,6 +103,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
                 simulation.settle();
             }
         }
+        trailing.forEach(this::close);
         totals.ends(open.isEmpty() ? limit : open.get(0).proposed);
         open.forEach(this::close);
         return totals.measured(Traffic.of(meter, simulation.counts()));
@@ -121,7 +129,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isOver() {
-        return open.isEmpty() && !hasMore();
+        return open.isEmpty() && trailing.isEmpty() && !hasMore();
     }
 
     private boolean hasMore() {
@@ -130,10 +138,20 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     /** Whether instances have come to their end. */
     private boolean closed() {
+        for (MeasuredInstance<P> instance : finished) {
+            trailing.remove(instance);
+            close(instance);
+        }
+        finished.clear();
         boolean some = false;
         for (int i = open.size() - 1; i >= 0; i--) {
             if (open.get(i).isOver()) {
                 close(open.remove(i));
+                some = true;
+            } else if (open.get(i).hasEndedEarly()) {
+                MeasuredInstance<P> instance = open.remove(i);
+                trailing.add(instance);
+                instance.whenOver(() -> finished.add(instance));
                 some = true;
             }
         }
@@ -171,6 +189,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         long number = ++proposed;
         MeasuredInstance<P> instance = new MeasuredInstance<>(
                 number,
+                parameters,
                 protocol,
                 ProposedInputs.of(protocol, domain, parameters.n(), parameters.inputs(), random),
                 simulation,

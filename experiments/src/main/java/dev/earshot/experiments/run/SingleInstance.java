@@ -1,8 +1,8 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.sim.Episode;

@@ -1,8 +1,8 @@
 package dev.earshot.experiments.stall;
 
 import dev.earshot.experiments.Parameters;
-import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.stall.ScheduleOutcome.Kind;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Episode;

@@ -3,6 +3,7 @@ package dev.earshot.experiments.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.Decisions.Outcome;
@@ -41,7 +42,7 @@ class ResultOriginsTest {
 
         assertThat(told.onlyTold()).containsExactly(P1, P2);
         assertThat(told.plus(ResultOrigins.NONE.withComputed(P1)).onlyTold()).containsExactly(P2);
-        assertThat(ToldResults.lines(told.plus(ResultOrigins.UNCOUNTED_RUN)))
+        assertThat(RuntimeHelp.lines(told.plus(ResultOrigins.UNCOUNTED_RUN)))
                 .containsExactly("told: at least 2, since the release that made 1 run did not count the results that"
                         + " came from another process");
     }
@@ -59,6 +60,7 @@ class ResultOriginsTest {
             for (long left = 3 * seed; left > 0; left--) {
                 Pid p = Pid.of(random.nextInt(130));
                 origins = random.nextBoolean() ? origins.withComputed(p) : origins.withTold(p);
+                origins = random.nextInt(10) == 0 ? origins.withFallback() : origins;
             }
 
             assertThat(ResultOriginsColumns.parse(ResultOriginsColumns.texts(origins)))
@@ -70,7 +72,17 @@ class ResultOriginsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1,,0,", "-1,0,0,", "1,0,p0,", "1,0,2-1,", "1,0,0 ,", "1,0,0-2000000000,"})
+    @ValueSource(
+            strings = {
+                "1,,0,,0",
+                "-1,0,0,,0",
+                "1,0,p0,,0",
+                "1,0,2-1,,0",
+                "1,0,0 ,,0",
+                "1,0,0-2000000000,,0",
+                "1,0,0,,-1",
+                "1,0,0,,"
+            })
     void texts_that_do_not_fit_are_refused(String texts) {
         assertThatThrownBy(() -> ResultOriginsColumns.parse(List.of(texts.split(",", -1))))
                 .isInstanceOf(NumberFormatException.class);

@@ -1,10 +1,10 @@
 package dev.earshot.runtime.akka;
 
-import dev.earshot.runtime.monitor.Recorder;
-import dev.earshot.specs.api.Internal;
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;

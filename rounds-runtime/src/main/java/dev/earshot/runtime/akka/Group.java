@@ -6,6 +6,7 @@ import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +96,16 @@ public final class Group<I, O> implements AutoCloseable {
      */
     public CompletionStage<Decisions<O>> propose(long instance, List<? extends I> inputs) {
         return running.propose(instance, inputs);
+    }
+
+    /**
+     * Runs one instance with the next number, and calls back for the result of each process, on that process's thread.
+     *
+     * @hidden
+     */
+    @Internal
+    public CompletionStage<Decisions<O>> proposeWatching(List<? extends I> inputs, Runnable onResult) {
+        return running.proposeWatching(inputs, onResult);
     }
 
     /** What happens to messages between processes; may be changed at any time. */

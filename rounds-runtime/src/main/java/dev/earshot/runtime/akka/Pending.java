@@ -35,6 +35,9 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
     private final Object[] inputs;
     private final Results results;
     private final Stage decisions = new Stage();
+    /** Null if nobody waits for single results. */
+    private final Runnable onResult;
+
     private Recorder<P> recorder;
     private CutWatch<P> watch;
     private RunObserver<P> observer;
@@ -45,7 +48,8 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
     /** Why it was aborted; null if it was not. */
     private volatile Throwable withdrawn;
 
-    Pending(RunningGroup<P, O> group, long number, List<?> inputs) {
+    Pending(RunningGroup<P, O> group, long number, List<?> inputs, Runnable onResult) {
+        this.onResult = onResult;
         this.group = group;
         this.number = number;
         this.inputs = inputs.toArray();
@@ -139,12 +143,19 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
     @Override
     public void output(int process, int round, Object value) {
         results.output(process, round, value);
-        told();
+        hasResult();
     }
 
     @Override
     public void learned(int process, int from, Object value) {
         results.learned(process, from, value);
+        hasResult();
+    }
+
+    private void hasResult() {
+        if (onResult != null) {
+            onResult.run();
+        }
         told();
     }
 

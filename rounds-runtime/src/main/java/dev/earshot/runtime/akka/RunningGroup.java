@@ -123,6 +123,12 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         }
     }
 
+    CompletionStage<Decisions<O>> proposeWatching(List<?> inputs, Runnable onResult) {
+        synchronized (proposing) {
+            return propose(last + 1, inputs, onResult);
+        }
+    }
+
     private void check(List<?> inputs) {
         Objects.requireNonNull(inputs, "inputs");
         for (int p = 0; p < inputs.size(); p++) {
@@ -139,6 +145,10 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     CompletionStage<Decisions<O>> propose(long number, List<?> inputs) {
+        return propose(number, inputs, null);
+    }
+
+    private CompletionStage<Decisions<O>> propose(long number, List<?> inputs, Runnable onResult) {
         check(inputs);
         synchronized (proposing) {
             if (number <= last) {
@@ -156,7 +166,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
             }
             Pending<P, O> pending;
             try {
-                pending = pending(number, inputs);
+                pending = pending(number, inputs, onResult);
             } catch (RuntimeException | Error e) {
                 return CompletableFuture.failedStage(e);
             }
@@ -167,8 +177,8 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         }
     }
 
-    private Pending<P, O> pending(long number, List<?> inputs) {
-        Pending<P, O> pending = new Pending<>(this, number, inputs);
+    private Pending<P, O> pending(long number, List<?> inputs, Runnable onResult) {
+        Pending<P, O> pending = new Pending<>(this, number, inputs, onResult);
         if (settings.recorded || settings.watched) {
             pending.observe(
                     settings.recorded ? new Recorder<>(protocol, inputs) : null,

@@ -18,6 +18,7 @@ import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,9 +64,11 @@ public final class Client implements AutoCloseable {
         final long instance;
         final Frame.Input[] inputs;
         final Reply[] replies;
+        final Runnable onResult;
         long beats;
 
-        Proposal(long instance, Frame.Input[] inputs) {
+        Proposal(long instance, Frame.Input[] inputs, Runnable onResult) {
+            this.onResult = onResult;
             this.instance = instance;
             this.inputs = inputs;
             this.replies = new Reply[inputs.length];
@@ -150,6 +153,17 @@ public final class Client implements AutoCloseable {
      * @throws IllegalArgumentException if the inputs are not n, or cannot be sent
      */
     public synchronized CompletionStage<Decisions<Object>> propose(long instance, List<?> inputs) {
+        return proposeWatching(instance, inputs, () -> {});
+    }
+
+    /**
+     * The same, and calls back for the result of each process, with the client's lock held.
+     *
+     * @hidden
+     */
+    @Internal
+    public synchronized CompletionStage<Decisions<Object>> proposeWatching(
+            long instance, List<?> inputs, Runnable onResult) {
         if (inputs.size() != config.n()) {
             throw new IllegalArgumentException(inputs.size() + " inputs for a group of " + config.n());
         }
@@ -159,7 +173,7 @@ public final class Client implements AutoCloseable {
             return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
         }
         numbering.proposed(instance);
-        Proposal proposal = open.computeIfAbsent(instance, key -> new Proposal(instance, all));
+        Proposal proposal = open.computeIfAbsent(instance, key -> new Proposal(instance, all, onResult));
         send(proposal);
         flush();
         return proposal.future;
@@ -239,6 +253,9 @@ public final class Client implements AutoCloseable {
         Proposal proposal = open.get(reply.instance());
         if (proposal != null && reply.kind() != Reply.Kind.BUSY && proposal.replies[p] == null) {
             proposal.replies[p] = reply;
+            if (reply.isResult()) {
+                proposal.onResult.run();
+            }
             if (isDone(proposal)) {
                 done.add(proposal);
             }

@@ -1,16 +1,16 @@
 package dev.earshot.runtime.monitor;
 
-import dev.earshot.specs.api.Internal;
-import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import java.util.ArrayList;

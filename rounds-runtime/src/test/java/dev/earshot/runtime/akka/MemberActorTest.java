@@ -56,7 +56,7 @@ class MemberActorTest {
     /** One instance, of which the first process has not heard. */
     private static MemberCommand<ToyOneThirdRule<Integer>> started() {
         List<Proposals<ToyOneThirdRule<Integer>>> handed = new ArrayList<>();
-        new Intake<ToyOneThirdRule<Integer>>(2, 1, handed::add).add(new Pending<>(null, 1, List.of(1, 2)));
+        new Intake<ToyOneThirdRule<Integer>>(2, 1, handed::add).add(new Pending<>(null, 1, List.of(1, 2), null));
         return handed.get(0);
     }
 }

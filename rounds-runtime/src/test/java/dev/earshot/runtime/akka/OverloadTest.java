@@ -57,7 +57,7 @@ class OverloadTest {
             mailboxes.connect(actors.stream().map(BehaviorTestKit::getRef).toList());
             mailboxes.everybody((member, now) -> {
                 for (int number = 1; number <= INSTANCES; number++) {
-                    member.start(number, member.self(), new Pending<>(null, number, List.of(0, 1, 2)), now);
+                    member.start(number, member.self(), new Pending<>(null, number, List.of(0, 1, 2), null), now);
                 }
             });
             for (int turn = 0; turn < turns; turn++) {
