@@ -105,7 +105,7 @@ class LoadTest {
     @Test
     void wrong_durations_and_steps_are_refused() throws IOException {
         for (List<String> wrong : List.of(
-                List.of("duration=0s", "it must be above 0"),
+                List.of("duration=0s", "expected a time above 0"),
                 List.of("duration=1s --set instances=5", "instances is given too"),
                 List.of("duration=1s --set warm-up=1s", "nothing to measure within the duration"),
                 List.of("duration=1s --set delay=none", "the duration never ends"),
