@@ -14,6 +14,6 @@ javac -encoding UTF-8 -g -proc:none -cp "$libraries" -d "$work/classes" "$work"/
 printf '| variant | shape | fails from n | refuted at n | CPU, s | units |\n|---|---|--:|--:|--:|--:|\n'
 grep -v ' safe$' "$work/variants" | while read -r class shape first; do
   timed limited "$this" verify "$class" --classpath "$work/classes" --no-cache --out "$work/out"
-  found=$(sed -n 's/^FAILED .* is REFUTED n=\([0-9]*\).*/\1/p' "$work/log")
+  found=$(sed -n 's/^REFUTED .* n=\([0-9]*\), .*/\1/p' "$work/log" | sed -n 1p)
   print_row "$class | $shape | $first | ${found:-not refuted}"
 done
