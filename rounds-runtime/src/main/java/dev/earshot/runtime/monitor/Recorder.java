@@ -118,7 +118,11 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
         lines.get(p.index()).told = value;
     }
 
-    /** @hidden */
+    /**
+     * Notes a fallback.
+     *
+     * @hidden
+     */
     @Internal
     @Override
     public synchronized void helped(Pid p, RuntimeRule rule) {
