@@ -267,7 +267,12 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         data.put("inputs", inputs.stream().map(StateFields::show).toList());
         data.put("instances", instances);
         data.put("results", tally.results());
-        data.put("origins", ToldResults.data(tally.origins()));
+        Map<String, Object> origins = ToldResults.data(tally.origins());
+        if (origins != null && tally.unwatched().isPresent()) {
+            // a client does not see whether members fell back
+            origins.remove("fell_back");
+        }
+        data.put("origins", origins);
         data.put("remembered", tally.remembered());
         data.put(
                 "meanRounds",
