@@ -23,6 +23,20 @@ class ManualExamplesTest {
         }
     }
 
+    @Tag("heavy")
+    @Test
+    void a_log_of_any_length_is_proved_from_its_stated_invariants() throws IOException {
+        assertThat(answer(0, "verify --no-infer", "SlotLog", "", ""))
+                .containsSubsequence("PROVED for all n", "committed slots stay", "committed slots agree", "REACHED");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_coordinator_that_extends_its_own_log_overwrites_a_slot() throws IOException {
+        assertThat(answer(1, "sample --n 3", "SlotLog", "in.maxBy(Stamped::ts).log()", "log"))
+                .contains("REFUTED  SlotLog.");
+    }
+
     @Tag("medium")
     @Test
     void a_repeated_opening_breaks_agreement() throws IOException {
