@@ -151,7 +151,7 @@ public final class Algorithms {
                     try {
                         test.getExecutable().execute();
                     } catch (AssertionError e) {
-                        var failure = new AssertionError(
+                        var failure = Failures.of(
                                 e.getMessage() + "\n  again:   "
                                         + TraceFiles.commandLine("verify", type.getName(), type),
                                 e.getCause());

@@ -85,7 +85,7 @@ final class ClaimTests {
             throw skippedOrFailed(consequence.get().reason(), () -> withCause(consequence.get()));
         }
         boolean isFirst = !hasFailed.getAndSet(true);
-        throw new AssertionError(
+        throw Failures.of(
                 isFirst || causes.explained().contains(claim)
                         ? causes.explanation(claim, replays).stripTrailing()
                         : causes.line(claim, replays));
@@ -105,7 +105,7 @@ final class ClaimTests {
     /** Throws the failure if it is the first one. */
     private TestAbortedException skippedOrFailed(String reason, Supplier<String> failure) {
         if (!hasFailed.getAndSet(true)) {
-            throw new AssertionError(failure.get());
+            throw Failures.of(failure.get());
         }
         return new TestAbortedException("not proved: " + reason);
     }

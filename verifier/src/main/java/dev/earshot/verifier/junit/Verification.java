@@ -65,7 +65,7 @@ public final class Verification {
                     causes.causes().get(0));
         }
         if (report.exitCode() != 0) {
-            throw new AssertionError(Reports.of(List.of(report)).failures().strip());
+            throw Failures.of(Reports.of(List.of(report)).failures().strip());
         }
         return this;
     }
@@ -119,7 +119,7 @@ public final class Verification {
 
     private void assertReadable() {
         if (!report.refusals().isEmpty()) {
-            throw new AssertionError(report.protocol() + " cannot be read, so nothing was verified\n\n"
+            throw Failures.of(report.protocol() + " cannot be read, so nothing was verified\n\n"
                     + report.refusals().stream().map(Refusal::text).collect(Collectors.joining("\n"))
                     + (report.claims().isEmpty() ? "" : "\n\n" + causes().text(replays)));
         }
@@ -130,7 +130,7 @@ public final class Verification {
 
     private void assertClaimed() {
         if (ClaimAccounting.claimsNothing(report)) {
-            throw new AssertionError(ClaimAccounting.nothingClaimed(report));
+            throw Failures.of(ClaimAccounting.nothingClaimed(report));
         }
     }
 
@@ -143,8 +143,9 @@ public final class Verification {
 
     /** A failure whose stack trace is the line of the claim, and the line that made the assertion. */
     private static AssertionError failure(String message, ClaimReport claim) {
-        AssertionError failure = new AssertionError(message);
+        AssertionError failure = Failures.of(message);
         Stream<StackTraceElement> caller = Stream.of(failure.getStackTrace())
+                .filter(frame -> !frame.getClassName().equals(Failures.class.getName()))
                 .filter(frame -> !frame.getClassName().equals(Verification.class.getName()))
                 .limit(1);
         failure.setStackTrace(Stream.concat(Stream.of(SourceLine.frame(RootCauses.where(claim))), caller)
