@@ -63,7 +63,7 @@ final class GuidedSolver {
             Check check = z3.check(context, solver, params(context, guidance), units);
             Reference.reachabilityFence(translation);
             return check.verdict() == Check.Verdict.SATISFIABLE
-                    ? new Check(Check.Verdict.UNKNOWN, check.effort(), "no further instances help", false)
+                    ? new Check(Check.Verdict.UNKNOWN, check.effort(), "no further instances help")
                     : check;
         });
     }

@@ -129,15 +129,13 @@ final class InstanceSolver {
                 solving = Math.max(solving, check.effort());
                 if (check.verdict() == Check.Verdict.UNKNOWN) {
                     return failure(
-                            check.exhausted() && Check.isExhaustion(check.reason())
-                                    ? Check.exhaustion(units)
-                                    : check.reason(),
-                            check.exhausted());
+                            check.limit() == Check.Limit.UNITS ? Check.exhaustion(units) : check.reason(),
+                            check.limit());
                 }
                 if (check.verdict() == Check.Verdict.SATISFIABLE) {
                     more = lackedByModel();
                     if (more.isEmpty() && effort() < units) {
-                        return failure("no further instances help", false);
+                        return failure("no further instances help", Check.Limit.NONE);
                     }
                 } else {
                     List<BoolExpr> core = List.of(solver.getUnsatCore());
@@ -148,7 +146,7 @@ final class InstanceSolver {
                     more = Map.of();
                 }
             }
-            return failure(Check.exhaustion(units), true);
+            return failure(Check.exhaustion(units), Check.Limit.UNITS);
         }
 
         private void assertUnder(BoolExpr mark, Term formula) {
@@ -196,12 +194,11 @@ final class InstanceSolver {
             labels.removeIf(label ->
                     !core.contains(marks.get(label)) && !search.presupposed().contains(label));
             return new Result(
-                    new Check(Check.Verdict.UNSATISFIABLE, effort(), "", false),
-                    Optional.of(new Refutation(search, labels)));
+                    new Check(Check.Verdict.UNSATISFIABLE, effort(), ""), Optional.of(new Refutation(search, labels)));
         }
 
-        private Result failure(String reason, boolean isExhausted) {
-            return new Result(new Check(Check.Verdict.UNKNOWN, effort(), reason, isExhausted), Optional.empty());
+        private Result failure(String reason, Check.Limit limit) {
+            return new Result(new Check(Check.Verdict.UNKNOWN, effort(), reason, limit), Optional.empty());
         }
     }
 }

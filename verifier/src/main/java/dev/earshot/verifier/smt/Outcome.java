@@ -41,11 +41,6 @@ public sealed interface Outcome {
         public Unknown {
             premises = List.copyOf(premises);
         }
-
-        /** Whether an attempt used up its budget, so that a larger one may find a proof. */
-        public boolean isExhausted() {
-            return Check.isExhaustion(reason);
-        }
     }
 
     /**

@@ -448,7 +448,7 @@ public final class ProofSearch {
             long units = Math.min(budget.perSequent() - effort, limit);
             if (units <= 0) {
                 isCutShort = true;
-                return new Check(Check.Verdict.UNKNOWN, 0, Check.exhaustion(budget.perSequent()), true);
+                return Check.outOfUnits(0, budget.perSequent());
             }
             Asked asked = new Asked(leaf.sequent(), guidance, Math.min(units, cap));
             Check check = checked.get(asked);

@@ -201,8 +201,8 @@ final class Z3 {
         }
         long effort = effort(solver.getStatistics());
         return switch (status.get()) {
-            case UNSATISFIABLE -> new Check(Check.Verdict.UNSATISFIABLE, effort, "", false);
-            case SATISFIABLE -> new Check(Check.Verdict.SATISFIABLE, effort, "", false);
+            case UNSATISFIABLE -> new Check(Check.Verdict.UNSATISFIABLE, effort, "");
+            case SATISFIABLE -> new Check(Check.Verdict.SATISFIABLE, effort, "");
             case UNKNOWN ->
                 cancelled
                         ? unknown("cancelled", effort)
@@ -223,16 +223,16 @@ final class Z3 {
                     effort,
                     "the solver was stopped by the clock, after " + millis + " ms of computing, before its budget of "
                             + units + " units was used; on a faster machine another run may decide it",
-                    true);
+                    Check.Limit.CLOCK);
         }
         if (byUnits || reason.equals("canceled")) {
-            return new Check(Check.Verdict.UNKNOWN, effort, Check.exhaustion(units), true);
+            return Check.outOfUnits(effort, units);
         }
         return unknown(reason.contains("incomplete") ? "no further instances help" : reason, effort);
     }
 
     private static Check unknown(String reason, long effort) {
-        return new Check(Check.Verdict.UNKNOWN, effort, reason, false);
+        return new Check(Check.Verdict.UNKNOWN, effort, reason);
     }
 
     private static long effort(Statistics statistics) {

@@ -46,7 +46,7 @@ class Z3Test {
                         check.effort(),
                         "the solver was stopped by the clock, after 20 ms of computing, before its budget of 2000000000"
                                 + " units was used; on a faster machine another run may decide it",
-                        true));
+                        Check.Limit.CLOCK));
         assertThat(z3.stoppedByClock()).isEqualTo(1);
     }
 
@@ -58,7 +58,10 @@ class Z3Test {
 
         assertThat(check)
                 .isEqualTo(new Check(
-                        Check.Verdict.UNKNOWN, check.effort(), "the budget of 30000 units is exhausted", true));
+                        Check.Verdict.UNKNOWN,
+                        check.effort(),
+                        "the budget of 30000 units is exhausted",
+                        Check.Limit.UNITS));
         assertThat(z3.stoppedByClock()).isZero();
     }
 

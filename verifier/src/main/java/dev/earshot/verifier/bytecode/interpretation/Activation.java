@@ -214,17 +214,17 @@ final class Activation {
     private void thrown(FlowNode node, Path path) {
         int at = node.first;
         String what = "this line is not reached";
+        boolean isAssertion = false;
         for (int i = node.first; i < node.last; i++) {
             if (instructions[i] instanceof TypeInsnNode type && type.getOpcode() == Opcodes.NEW) {
                 String name = type.desc.substring(type.desc.lastIndexOf('/') + 1);
-                what = name.equals("AssertionError")
-                        ? "the assertion holds"
-                        : "this line is not reached, which throws " + name;
+                isAssertion = name.equals("AssertionError");
+                what = isAssertion ? "the assertion holds" : "this line is not reached, which throws " + name;
                 at = i;
                 break;
             }
         }
-        boolean silent = what.equals("the assertion holds") && !code.owner().desiredAssertionStatus();
+        boolean silent = isAssertion && !code.owner().desiredAssertionStatus();
         machine.target.require(Literal.FALSE, what, path, site(at), !silent);
     }
 
