@@ -4,6 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.ClassPathLoader;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.ProtocolScanner.Found;
+import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,9 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The protocols among compiled classes. */
 final class ProtocolClasses {
@@ -46,6 +49,29 @@ final class ProtocolClasses {
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("a class was removed while it was verified", e);
         }
+    }
+
+    /**
+     * The class path without the jars that none of these protocols uses. It stays whole if a name is not that of a class.
+     */
+    static List<String> usedPlaces(List<String> names, List<String> classPath) {
+        Set<Path> used = new HashSet<>();
+        try (ClassPathLoader loader = loader(classPath)) {
+            for (String name : names) {
+                CodeIdentity.places(Class.forName(name, false, loader)).forEach(place -> used.add(absolute(place)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (ClassNotFoundException | LinkageError e) {
+            return classPath;
+        }
+        return classPath.stream()
+                .filter(place -> Files.isDirectory(Path.of(place)) || used.contains(absolute(Path.of(place))))
+                .toList();
+    }
+
+    private static Path absolute(Path place) {
+        return place.toAbsolutePath().normalize();
     }
 
     private static ClassPathLoader loader(List<String> classPath) {

@@ -6,6 +6,7 @@ import dev.earshot.cli.console.Folders;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.ProtocolScanner.Found;
 import dev.earshot.verifier.launch.LauncherScript;
+import dev.earshot.verifier.launch.ShellWords;
 import dev.earshot.verifier.report.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -111,7 +112,7 @@ public final class VerifyMojo extends AbstractMojo {
         }
         List<String> names = protocols.isEmpty() ? chosen(found) : named(found);
         if (!names.isEmpty()) {
-            verify(names, places);
+            verify(names, found, places);
             checkConstructors(found, places);
         } else if (failIfNoProtocols) {
             throw new MojoExecutionException("there is no protocol in " + classes
@@ -189,7 +190,8 @@ public final class VerifyMojo extends AbstractMojo {
         return "the Java " + Runtime.version().feature() + " that runs Maven";
     }
 
-    private void verify(List<String> names, List<String> places) throws MojoExecutionException, MojoFailureException {
+    private void verify(List<String> names, List<Found> found, List<String> places)
+            throws MojoExecutionException, MojoFailureException {
         List<String> arguments = new ArrayList<>(List.of("verify"));
         arguments.addAll(names);
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
@@ -204,7 +206,8 @@ public final class VerifyMojo extends AbstractMojo {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));
-        VerifyOutput printed = VerifyOutput.of(LauncherScript.portable(text(answer), directory.toPath()));
+        String report = code == 1 || code == 2 ? withUsedPlaces(text(answer), names, found, places) : text(answer);
+        VerifyOutput printed = VerifyOutput.of(LauncherScript.portable(report, directory.toPath()));
         for (String line : printed.passing()) {
             if (VerifyOutput.isWarning(line)) {
                 getLog().warn(line);
@@ -233,6 +236,23 @@ public final class VerifyMojo extends AbstractMojo {
             case 2 -> throw new MojoFailureException("a claim is not decided: " + cause);
             default -> throw new MojoExecutionException(cause);
         }
+    }
+
+    /** Shortens the commands of a report: a project's class path has many jars that its protocols do not use. */
+    private static String withUsedPlaces(String report, List<String> names, List<Found> found, List<String> places) {
+        List<String> classes = names.stream()
+                .map(given -> found.stream()
+                        .map(Found::name)
+                        .filter(name -> ProtocolScanner.hasSimpleName(name, given))
+                        .findFirst()
+                        .orElse(given))
+                .toList();
+        List<String> used = ProtocolClasses.usedPlaces(classes, places);
+        return used.isEmpty() ? report : report.replace(option(places), option(used));
+    }
+
+    private static String option(List<String> places) {
+        return ShellWords.line(List.of("--classpath", String.join(File.pathSeparator, places)));
     }
 
     private Console console(ByteArrayOutputStream out, ByteArrayOutputStream err) {

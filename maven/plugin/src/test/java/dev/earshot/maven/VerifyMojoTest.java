@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.apache.maven.model.Build;
@@ -143,6 +145,9 @@ class VerifyMojoTest {
     @Test
     void a_refuted_claim_fails_the_build_and_leaves_its_run() throws Exception {
         VerifyMojo mojo = mojo("MajorityVote");
+        Path unused = project.resolve("unused.jar");
+        new JarOutputStream(Files.newOutputStream(unused), new Manifest()).close();
+        mojo.classPath = List.of(mojo.classes.toString(), unused.toString());
         Files.createFile(project.resolve("pom.xml"));
         Path script = Files.createFile(project.resolve("earshot"));
         assertThat(script.toFile().setExecutable(true)).isTrue();
