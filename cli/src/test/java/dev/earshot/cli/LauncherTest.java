@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LauncherTest {
     private static final String BUILDING =
             "earshot: building, once and after changes to the sources; the first time Maven fetches what it needs\n";
+    private static final String ARCHIVING =
+            "earshot: writing a class archive so that later starts are quicker; this takes about 20 s, once\n";
     private static final String NEED_JAVA =
             "Earshot needs a JDK of version 17 or newer; install one and set JAVA_HOME to its folder\n";
 
@@ -411,7 +414,9 @@ class LauncherTest {
 
         Launched installed = launch("install", "to here");
 
-        assertThat(installed.text()).startsWith("INSTALLED ").contains("add " + folder + "/to here/bin to PATH");
+        assertThat(installed.text())
+                .startsWith(ARCHIVING + "INSTALLED ")
+                .contains("add " + folder + "/to here/bin to PATH");
         assertThat(shell("ls -A 'to here/bin' 'to here/lib' 'to here/lib/earshot/lib' | xargs")
                         .text())
                 .isEqualTo("to here/bin: earshot other to here/lib: earshot to here/lib/earshot/lib: new.jar\n");
@@ -451,7 +456,7 @@ class LauncherTest {
 
         assertThat(shell("here/bin/earshot list >/dev/null && ls cache/earshot/cds")
                         .text())
-                .matches("[0-9]+-17.jsa\n");
+                .matches(Pattern.quote(ARCHIVING) + "[0-9]+-17.jsa\n");
         assertThat(shell("rm -r cache && : >cache && here/bin/earshot list").text())
                 .isEqualTo("-jar " + folder + "/here/lib/earshot/earshot-cli.jar list\n");
     }
@@ -461,6 +466,8 @@ class LauncherTest {
         archive("old");
         launch("install", "here");
         script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\" | grep earshot.command");
+        // a newer Java would make the class archive stale
+        Files.setLastModifiedTime(folder.resolve("jdk/bin/java"), FileTime.from(Instant.EPOCH));
 
         assertThat(shell("here/bin/earshot list").text()).isEqualTo("-Dearshot.command=here/bin/earshot\n");
         assertThat(shell("PATH=$PWD/here/bin:$PATH; earshot list").text()).isEqualTo("-Dearshot.command=earshot\n");

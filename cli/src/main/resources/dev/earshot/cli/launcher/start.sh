@@ -94,7 +94,10 @@ use_class_archive() {
   writable || archive=${XDG_CACHE_HOME:-${HOME:-$2}/.cache}/earshot/cds/$name
   outdated "$1" || return 0
   writable || { archive=; return 0; }
-  [ ! -t 2 ] || echo 'earshot: writing a class archive, once, so that later starts are quicker' >&2
+  # a log would show an installation's first start as a hang; in a clone or a project it is part of a build
+  if [ -t 2 ] || [ -n "${installed:-}" ]; then
+    echo 'earshot: writing a class archive so that later starts are quicker; this takes about 20 s, once' >&2 || :
+  fi
   dump_classes "$1" || archive=
 }
 
