@@ -2,6 +2,7 @@ package dev.earshot.cli;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Watchdog;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.Command;
@@ -112,7 +113,7 @@ public final class Shell {
     }
 
     private static int refuse(Console console, String message) {
-        console.err().println("error: " + message.strip().replaceAll("\\s*\\R\\s*", "; "));
+        Screen.printError(console, "error: " + message.strip().replaceAll("\\s*\\R\\s*", "; "));
         return Exit.BAD_INPUT.code();
     }
 

@@ -146,7 +146,7 @@ class InterruptionTest {
     @Tag("slow")
     @Test
     void samples_runs_and_simulated_runs_end_with_the_process_and_tell_what_was_found() throws Exception {
-        String said = "interrupted; what is told is what was found by then";
+        String said = "interrupted; the results are partial";
 
         assertThat(interruptedSaying(PATIENT, said, "sample", "LastVoting", "--n", "4", "--rounds", "2000000000"))
                 .containsPattern("SAMPLED [0-9]+ rounds in [0-9]+ runs ")

@@ -33,6 +33,15 @@ class SampleAndReplayTest {
     }
 
     @Test
+    void a_replayed_refutation_names_the_parameters() {
+        earshot("sample", "FloodMin", "--n", "3", "-P", "f=1", "--under", "majority");
+
+        Ran ran = earshot("replay", "target/earshot/sample-FloodMin-at-most-f-have-crashed.itf.json");
+
+        assertThat(ran.out()).startsWith("REFUTED  FloodMin.at most f have crashed   n=3 f=1, 1 round, executed\n");
+    }
+
+    @Test
     void a_sample_of_a_right_protocol_says_of_each_claim_that_it_held() throws IOException {
         String classes = Tutorial.compiled(folder, "TwoThirdsVote");
 

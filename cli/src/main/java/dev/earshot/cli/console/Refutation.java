@@ -13,6 +13,7 @@ import dev.earshot.verifier.report.RunStory;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A claim that an executed run refutes, or that a run from an arbitrary state shows not to be inductive.
@@ -50,27 +51,34 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 : "";
     }
 
-    /** For a person: the claim, what is false of it, and the run as a table. */
-    public String text() {
-        return text("executed", RunTable.of(trace));
+    /** For a person: the claim, what is false of it, and the run as a table within so many columns. */
+    public String text(int tableWidth) {
+        return told("", "executed", RunTable.of(trace, tableWidth));
     }
 
     /** The same with the table of heard-of sets, for simulations, whose output for a seed stays the same. */
     public String textOfSimulation() {
-        return withoutAdvice("executed", "", trace.table());
+        return withoutAdvice("", "executed", "", trace.table());
     }
 
     /**
-     * The same.
+     * The same with the values of the parameters, which the command line of a replay does not show.
      *
      * @param how what was done, as in "executed"
      * @param table the run, or a part of it
      */
-    public String text(String how, String table) {
-        return withoutAdvice(how, RunStory.of(trace), table) + ChangingLiars.note(trace);
+    public String textOfReplay(String how, String table) {
+        String parameters = protocol.parameters().entrySet().stream()
+                .map(it -> " " + it.getKey() + "=" + it.getValue())
+                .collect(Collectors.joining());
+        return told(parameters, how, table);
     }
 
-    private String withoutAdvice(String how, String story, String table) {
+    private String told(String parameters, String how, String table) {
+        return withoutAdvice(parameters, how, RunStory.of(trace), table) + ChangingLiars.note(trace);
+    }
+
+    private String withoutAdvice(String parameters, String how, String story, String table) {
         Violation violation = violation();
         String done = violation.isIndeterminate() ? "in a run" : how;
         String place = violation.place();
@@ -78,7 +86,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 .map(broken -> "  note: " + broken + Assumed.CONSEQUENCE + "\n")
                 .orElse("");
         return (isFromInitialState() ? "REFUTED  " : "NOT INDUCTIVE  ") + claim() + "   n="
-                + trace.schedule().n() + ", "
+                + trace.schedule().n() + parameters + ", "
                 + Words.count(trace.schedule().rounds().size(), "round")
                 + (shrunk ? " (shrunk)" : "") + ", " + done + "\n"
                 + (isFromInitialState() ? "" : "  the first state may be unreachable\n") + story + "  "

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lays a text result out for a terminal: verdicts get colour, and long lines are broken between words. The words stay as
- * they are, and so does a text for a pipe.
+ * Lays a text result out for a terminal: verdicts get colour, long lines are broken between words, and wide tables
+ * between columns. The words stay as they are, and so does a text for a pipe.
  *
  * @param columns the width of the terminal; 0 for a pipe
  */
@@ -31,8 +30,9 @@ public record Screen(boolean isColoured, int columns) {
     private static final List<String> COLOURS = List.of("\u001b[1;32m", "\u001b[1;31m", "\u001b[1;33m");
     private static final String RESET = "\u001b[0m";
 
-    /** Lines that are copied or parsed, and those whose columns matter: commands, tables and Java. */
-    private static final Pattern UNBROKEN = Pattern.compile("^RESULT |^::| (?:replay|view|again): |^ .* \\| |->|;$");
+    /** Lines that are copied or parsed, and those whose columns matter: commands, tables of runs and Java. */
+    private static final Pattern UNBROKEN =
+            Pattern.compile("^RESULT |^::| (?:replay|view|again|worst): |:  +\\S*earshot |^ .* \\| |->|;$|^ *spec\\.");
 
     /** That of the console's stdout. */
     public static Screen of(Console console) {
@@ -45,14 +45,35 @@ public record Screen(boolean isColoured, int columns) {
         console.out().flush();
     }
 
+    /** Prints a message on stderr, as one line unless both streams are terminals. */
+    public static void printError(Console console, String message) {
+        console.err().println(new Screen(false, console.live() ? console.columns() : 0).laidOut(message));
+    }
+
     /** The text as this screen shows it. */
     public String laidOut(String text) {
         if (!isColoured && columns == 0) {
             return text;
         }
-        return Stream.of(text.split("\n", -1))
-                .map(line -> coloured(String.join("\n", broken(line))))
-                .collect(Collectors.joining("\n"));
+        List<String> lines = List.of(text.split("\n", -1));
+        List<String> shown = new ArrayList<>();
+        int next = 0;
+        while (next < lines.size()) {
+            List<String> rows = lines.subList(next, lines.size()).stream()
+                    .takeWhile(Screen::isRow)
+                    .toList();
+            if (rows.size() > 1) {
+                shown.addAll(columns < NARROWEST ? rows : new WideTable(rows).within(columns));
+                next += rows.size();
+            } else {
+                shown.add(String.join("\n", broken(lines.get(next++))));
+            }
+        }
+        return shown.stream().map(this::coloured).collect(Collectors.joining("\n"));
+    }
+
+    private static boolean isRow(String line) {
+        return WideTable.isRow(line) && !UNBROKEN.matcher(line).find();
     }
 
     private List<String> broken(String line) {

@@ -108,7 +108,7 @@ final class Explorations {
         Map<String, Long> figures = new LinkedHashMap<>();
         OverallOutcome outcome = found.size() < protocols.size() ? OverallOutcome.UNDECIDED : OverallOutcome.HOLDS;
         for (ExploredProtocol one : found) {
-            text.append(question.verbose() ? one.text() : one.brief());
+            text.append(question.verbose() ? one.text() : one.brief(console.tableWidth()));
             one.nothingClaimed().ifPresent(line -> text.append(line).append('\n'));
             text.append('\n');
             Map<String, Object> facts = one.data();

@@ -58,7 +58,7 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
     String text();
 
     /** The text without the details of the search. */
-    default String brief() {
+    default String brief(int tableWidth) {
         return text();
     }
 

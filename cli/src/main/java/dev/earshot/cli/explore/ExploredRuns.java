@@ -9,6 +9,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.account.ClaimStatus;
 import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.diagnosis.ReportNotes;
@@ -89,15 +90,15 @@ record ExploredRuns(
 
     @Override
     public String text() {
-        return text(true);
+        return text(true, RunTable.WIDTH);
     }
 
     @Override
-    public String brief() {
-        return text(false);
+    public String brief(int tableWidth) {
+        return text(false, tableWidth);
     }
 
-    private String text(boolean isVerbose) {
+    private String text(boolean isVerbose, int tableWidth) {
         StringBuilder text = new StringBuilder(headline()).append('\n');
         for (ClaimResult result : summary().claims()) {
             text.append("  %-12s%s%s\n".formatted(word(result), limited(result.claim()), after(result)));
@@ -112,7 +113,7 @@ record ExploredRuns(
         undecided().forEach(line -> text.append("  undecided: ").append(line).append('\n'));
         needs.forEach(need -> text.append("  ").append(needed(need)).append('\n'));
         for (Kept each : kept) {
-            text.append('\n').append(refuted(each));
+            text.append('\n').append(refuted(each, tableWidth));
         }
         return text.toString();
     }
@@ -124,14 +125,14 @@ record ExploredRuns(
         return ReportNotes.of(summary().notes()).and(notes);
     }
 
-    private String refuted(Kept each) {
+    private String refuted(Kept each, int tableWidth) {
         int n = each.counterexample().trace().schedule().n();
         String smaller = n == options.n()
                 ? ""
                 : "  it is false among " + options.n()
                         + " too; this run has the fewest processes with which one was found\n";
         return new Refutation<>(protocol, each.counterexample().trace(), false)
-                        .text()
+                        .text(tableWidth)
                         .replaceFirst(", executed", " (shortest), executed")
                 + smaller
                 + LauncherScript.showing(each.run().replay());
@@ -303,7 +304,7 @@ record ExploredRuns(
 
     @Override
     public TestSuite tests() {
-        return new ExploredRunsAsTests(this, this::refuted, undecided(), this::needed).suite();
+        return new ExploredRunsAsTests(this, each -> refuted(each, RunTable.WIDTH), undecided(), this::needed).suite();
     }
 
     @Override

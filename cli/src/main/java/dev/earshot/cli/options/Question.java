@@ -78,11 +78,10 @@ public abstract class Question implements Command {
         // log status is not status; experiment compare is released as compare
         boolean nested = spec.parent() != null && spec.parent().name().equals("log");
         String text = format.write(nested ? spec.parent().name() + "-" + spec.name() : spec.name(), answer);
-        // some commands print tables, whose lines must not be broken
-        console.out().print(format == AnswerFormat.TEXT ? new Screen(console.coloured(), 0).laidOut(text) : text);
+        console.out().print(format == AnswerFormat.TEXT ? Screen.of(console).laidOut(text) : text);
         console.out().flush();
         if (interrupted) {
-            console.err().println("interrupted; what is told is what was found by then");
+            console.err().println("interrupted; the results are partial");
         }
     }
 }

@@ -64,11 +64,11 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         }
     }
 
-    Answer answer() {
+    Answer answer(int tableWidth) {
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
-        Answer answer = new Answer(exit, text(table(trace, window)), data(trace.table()), summary(refuted));
+        Answer answer = new Answer(exit, text(table(trace, window, tableWidth)), data(trace.table()), summary(refuted));
         if (refuted) {
             return ObservedRunVerdicts.refuted(
                     protocol, trace.violation().orElseThrow().claim(), answer);
@@ -99,7 +99,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     private String text(String table) {
         StringBuilder text = new StringBuilder();
         text.append(refutation()
-                .map(it -> it.text(isOnAkka() ? "executed on Akka" : "executed", table))
+                .map(it -> it.textOfReplay(isOnAkka() ? "executed on Akka" : "executed", table))
                 .orElseGet(() -> unrefuted(table)));
         onAkka.ifPresent(it -> text.append("  is not the run of lock-step shown here: ")
                 .append(it)
@@ -169,12 +169,12 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         return summary;
     }
 
-    private static String table(Trace trace, StepRange window) {
+    private static String table(Trace trace, StepRange window, int width) {
         RunView run = RunView.of(trace);
         return window.firstStep() == 0
                         && window.lastStep() >= run.last()
                         && window.processes().size() == run.n()
-                ? RunTable.of(trace)
+                ? RunTable.of(trace, width)
                 : RunTable.of(run, window);
     }
 }

@@ -125,7 +125,7 @@ public final class ReplayCommand extends Question {
                         fromRecord,
                         byHand ? Optional.empty() : migration,
                         edit)
-                .answer();
+                .answer(console.tableWidth());
     }
 
     private Optional<String> differenceOnAkka(Protocol<?> protocol, Trace trace) throws InterruptedException {

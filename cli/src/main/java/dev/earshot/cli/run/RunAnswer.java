@@ -111,13 +111,13 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
     }
 
     /** A claim was false in a run, which is kept in the file and which the command replays. */
-    Answer refuted(Refutation<?> refutation, Path file, String replay) {
+    Answer refuted(Refutation<?> refutation, Path file, String replay, int tableWidth) {
         return ObservedRunVerdicts.refuted(
                 protocol,
                 refutation.trace().violation().orElseThrow().claim(),
                 new Answer(
                         Exit.REFUTED,
-                        refutation.text() + refutation.late() + LauncherScript.showing(replay),
+                        refutation.text(tableWidth) + refutation.late() + LauncherScript.showing(replay),
                         data(facts(), Optional.of(refutation.data(file))),
                         summary(1)));
     }

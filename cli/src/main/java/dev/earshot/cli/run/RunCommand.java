@@ -228,7 +228,7 @@ public final class RunCommand extends Question {
         if (trace.flatMap(Trace::violation).isPresent()) {
             Refutation<P> refutation = new Refutation<>(algorithm, trace.get(), false);
             Path kept = RunFiles.write(console, options.kept("run", refutation), algorithm, trace.get());
-            return ran.refuted(refutation, kept, protocol.classPath.replaying(kept));
+            return ran.refuted(refutation, kept, protocol.classPath.replaying(kept), console.tableWidth());
         }
         if (ran.tally().failure().isPresent()) {
             return ran.undefined(ofAlgorithm(ran.tally().failure().get()), protocol.classPath::command);

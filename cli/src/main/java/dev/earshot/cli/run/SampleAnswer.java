@@ -71,10 +71,10 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, Optional<Sample> steere
     }
 
     /** A claim was false, in this run, which is kept in the file and which the command replays. */
-    Answer refuted(Refutation<?> refutation, Path file, String replay) {
+    Answer refuted(Refutation<?> refutation, Path file, String replay, int tableWidth) {
         String afterwards = steered.map(it -> " and " + Words.count(it.rounds(), "round") + " of steered phases")
                 .orElse("");
-        String text = refutation.text() + "  found after " + strength()
+        String text = refutation.text(tableWidth) + "  found after " + strength()
                 + afterwards + "   " + circumstances() + "\n"
                 + LauncherScript.showing(replay);
         return ObservedRunVerdicts.refuted(

@@ -199,7 +199,7 @@ public final class SampleCommand extends Question implements Shardable {
         Refutation<P> refutation = new Refutation<>(
                 algorithm, smallest, !smallest.violation().orElseThrow().isIndeterminate());
         Path file = RunFiles.write(console, folder.resolve(refutation.fileName("sample")), algorithm, smallest);
-        return answer.refuted(refutation, file, protocol.classPath.replaying(file));
+        return answer.refuted(refutation, file, protocol.classPath.replaying(file), console.tableWidth());
     }
 
     private String assumed(Protocol<?> algorithm) {

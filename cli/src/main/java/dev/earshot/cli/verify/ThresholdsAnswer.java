@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What {@code thresholds} says. */
 @NullMarked
-record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedCondition derived) {
+record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedCondition derived, int tableWidth) {
     private enum Finding {
         PROVED,
         CONJECTURE,
@@ -128,13 +128,13 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
         return names.isEmpty() ? "" : "  " + heading + ": \"" + String.join("\", \"", names) + "\"\n";
     }
 
-    private static String tooWeak(Part part) {
+    private String tooWeak(Part part) {
         String heading = "if " + part.text() + " fails by one, ";
         return part.tooWeak()
                 .map(run -> heading + "a run breaks \""
                         + run.violation().orElseThrow().claim() + "\"   " + point(run)
                         + ", " + Words.count(run.schedule().rounds().size(), "round") + ", executed\n"
-                        + RunTable.of(run))
+                        + RunTable.of(run, tableWidth))
                 .orElse(heading + "no run was found\n");
     }
 

@@ -60,7 +60,9 @@ public final class ThresholdsCommand extends Question {
                 VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
             ThresholdDerivation<?> derivation = new ThresholdDerivation<>(
                     protocol, asked, Options.usual(), told, SourceFolders.reader(console.directory()));
-            return new ThresholdsAnswer(protocol, asked, told.during(derivation::cancel, derivation::derive)).answer();
+            return new ThresholdsAnswer(
+                            protocol, asked, told.during(derivation::cancel, derivation::derive), console.tableWidth())
+                    .answer();
         }
     }
 }

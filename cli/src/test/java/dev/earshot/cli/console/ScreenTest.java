@@ -37,10 +37,42 @@ class ScreenTest {
             """);
     }
 
+    private static final String STUDY = """
+              loss  timeout  runs  decided  latency mean, ms  p99    messages
+              0     20ms     200   100 %    23.8              80.5*  16
+              0     80ms     200   100 %    21.1              34.6   16
+              note: a star marks a quantile of few samples
+            """;
+
+    @Test
+    void a_wide_table_continues_below_with_the_columns_that_tell_its_rows_apart() {
+        assertThat(new Screen(false, 46).laidOut(STUDY)).isEqualTo("""
+              loss  timeout  runs  decided
+              0     20ms     200   100 %
+              0     80ms     200   100 %
+
+              loss  timeout  latency mean, ms  p99
+              0     20ms     23.8              80.5*
+              0     80ms     21.1              34.6
+
+              loss  timeout  messages
+              0     20ms     16
+              0     80ms     16
+              note: a star marks a quantile of few samples
+            """);
+    }
+
+    @Test
+    void a_table_that_fits_stays_as_it_is() {
+        assertThat(new Screen(false, 65).laidOut(STUDY)).isEqualTo(STUDY);
+    }
+
     @Test
     void commands_tables_long_words_and_the_result_line_stay_whole() {
         String text = """
               replay:  earshot replay target/earshot/verify-Vote-agreement.itf.json --classpath classes
+              worst:   earshot simulate OneThirdRule --n 5 --delay 40ms
+            spec.constrain("a name that must stay on one line",
               1 Vote | sends 0 to all; got all; decides 0 | sends 1 to all; got all; decides 1
               a-word-that-is-longer-than-the-terminal-is-wide
             RESULT proved=9 refuted=0 unknown=0 given=0 not_inductive=0 vacuous=0 reached=0

@@ -3,6 +3,7 @@ package dev.earshot.cli.log.experiment;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
+import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Table;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.log.admission.LogProtocolAdmission;
@@ -154,11 +155,11 @@ public final class LogExperimentCommand implements Command {
         console.out()
                 .println(Words.count(n, "member") + ", delay " + delay + ", loss " + loss + ", sync " + sync + ", load "
                         + load + "; " + Words.count(runs, "run") + " from seed " + seed + "\n");
-        console.out().print(results.table());
+        Screen.print(console, results.table());
         List<List<String>> paths = new ArrayList<>(List.of(List.of("protocol", "fast paths")));
         protocols.forEach(
                 (name, protocol) -> paths.add(List.of(name, protocol.paths().toString())));
-        console.out().print("\n" + Table.of(paths));
+        Screen.print(console, "\n" + Table.of(paths));
         if (csv != null) {
             try {
                 Files.writeString(console.resolve(csv), results.csv());
