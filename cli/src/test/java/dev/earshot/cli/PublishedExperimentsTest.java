@@ -114,8 +114,8 @@ class PublishedExperimentsTest {
     }
 
     private List<JsonNode> electionCells(String... options) throws IOException {
-        Path source = Repository.root().resolve("docs/experiments/published/RaftElection.java");
-        Path classes = Javac.compiled(folder, "RaftElection", Files.readString(source));
+        Path source = Repository.root().resolve("docs/experiments/published/RaftTerms.java");
+        Path classes = Javac.compiled(folder, "RaftTerms", Files.readString(source));
         return Figures.cells(
                 folder,
                 "published/elections",

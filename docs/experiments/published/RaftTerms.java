@@ -10,7 +10,7 @@ import java.util.List;
  * begins the next term and votes for itself. One that is asked before that votes for whoever asked. Both restart their
  * timers. A result is the first leader that the server learns of; later terms may have other leaders.
  */
-public final class RaftElection extends DecidingProcess<Integer, Pid> {
+public final class RaftTerms extends DecidingProcess<Integer, Pid> {
     private Pid candidate;
 
     @Override
