@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A plot of lines over numbers or categories. An infinite value is drawn as an unconnected cross at the upper edge. NaN
- * points and non-finite ends of bars are omitted. Many lines are split into panels with the same axes. Long texts are
+ * leaves a gap in its line. Non-finite ends of bars are omitted. Many lines are split into panels with the same axes. Long texts are
  * wrapped, and what follows " · " in the title is a subtitle.
  */
 public final class Plot {
@@ -118,8 +118,7 @@ public final class Plot {
                 .add(new Series(
                         name,
                         points.stream()
-                                .filter(p -> Double.isFinite(p.x)
-                                        && (Double.isFinite(p.y) || p.y == Double.POSITIVE_INFINITY))
+                                .filter(p -> Double.isFinite(p.x) && p.y != Double.NEGATIVE_INFINITY)
                                 .toList()));
         return this;
     }
@@ -142,7 +141,7 @@ public final class Plot {
     /** The points as CSV, in the units of the axes. */
     public String csv() {
         StringBuilder text = new StringBuilder("panel,line," + quoted(xLabel) + "," + quoted(yLabel) + ",low,high\n");
-        panels.forEach((panel, lines) -> lines.forEach(line -> line.points()
+        panels.forEach((panel, lines) -> lines.forEach(line -> measured(line)
                 .forEach(it -> text.append(String.join(
                                 ",",
                                 quoted(panel),
@@ -197,7 +196,11 @@ public final class Plot {
     }
 
     private Stream<Point> points() {
-        return panels.values().stream().flatMap(List::stream).flatMap(one -> one.points().stream());
+        return panels.values().stream().flatMap(List::stream).flatMap(Plot::measured);
+    }
+
+    private static Stream<Point> measured(Series line) {
+        return line.points().stream().filter(point -> !Double.isNaN(point.y));
     }
 
     private Axis xAxis(double left, double right) {
@@ -219,7 +222,9 @@ public final class Plot {
         double least = DoubleStream.of(values).min().orElse(0);
         double most = DoubleStream.of(values).max().orElse(1);
         if (top.isPresent()) {
-            return new Axis(0, top.get() * 1.03, 1, 0, false);
+            return logY && least > 0
+                    ? new Axis(Math.min(least, top.get() / 2) / 1.15, top.get() * 1.15, 1, 0, true)
+                    : new Axis(0, top.get() * 1.03, 1, 0, false);
         }
         return Axis.around(least, most, 1, 0, logY && least > 0);
     }

@@ -198,6 +198,13 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
         boolean broken = true;
         for (Point point : one.points()) {
             double px = frame.x().at(point.x()) + shift;
+            if (Double.isNaN(point.y())) {
+                if (frame.steps() && !broken) {
+                    path.append("H").append(Svg.number(Math.min(px, frame.x().last())));
+                }
+                broken = true;
+                continue;
+            }
             if (Double.isInfinite(point.y())) {
                 cross(svg, px, y.last(), index);
                 broken = true;
@@ -229,7 +236,8 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
     }
 
     private static void bar(Svg svg, Point point, double px, int index, Axis y) {
-        if (point.low() == point.high()) {
+        // a single run has no bound on either side
+        if (point.low() == point.high() || !(Double.isFinite(point.low()) || Double.isFinite(point.high()))) {
             return;
         }
         double from = y.at(Double.isFinite(point.low()) ? Math.max(y.low(), point.low()) : y.low());

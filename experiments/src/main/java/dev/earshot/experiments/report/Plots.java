@@ -205,7 +205,10 @@ final class Plots {
                 "Decision latency, " + statistic.name() + " of all instances" + of + caveat,
                 Quantity.LATENCY,
                 lines,
-                setting -> setting.latencies().map(pool -> millis(pool.interval(statistic))),
+                setting -> setting.latencies()
+                        .map(pool -> pool.isLowerBound(statistic) && !setting.decides()
+                                ? Interval.unbounded(Double.POSITIVE_INFINITY)
+                                : millis(pool.interval(statistic))),
                 null);
     }
 
@@ -321,6 +324,7 @@ final class Plots {
                     .namingX(Quantity.LATENCY.axis)
                     .logarithmicX()
                     .logarithmicY()
+                    .upTo(1)
                     .inSteps();
             Plot plot = new Plot("Distribution of decision latencies" + what, "ms", "part of the instances")
                     .namingX(Quantity.LATENCY.axis)
