@@ -99,9 +99,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
         });
         ofOtherEarshot = mayUpgrade && Origin.differInEarshot(there, here) && isRepeatable();
         for (int i = 0; i < here.size() && !ofOtherEarshot; i++) {
-            String before = i < there.size() ? there.get(i) : "";
-            if (!here.get(i).equals(before)) {
-                throw new BadExperimentException(List.of(difference(before, here.get(i))));
+            if (i >= there.size() || !here.get(i).equals(there.get(i))) {
+                throw new BadExperimentException(List.of(difference(there, here, i)));
             }
         }
     }
@@ -145,14 +144,27 @@ final class ResultFolder implements RunStore, AutoCloseable {
         }
     }
 
-    private String difference(String there, String here) {
+    /** Says how two origins differ, whose lines agree before this index. */
+    private String difference(List<String> stored, List<String> given, int index) {
+        String there = index < stored.size() ? stored.get(index) : "";
+        String here = given.get(index);
         if (here.startsWith(Origin.CONTENT_OF) && (there.isEmpty() || there.startsWith(Origin.CONTENT_OF))) {
             String name = here.substring(Origin.CONTENT_OF.length(), here.lastIndexOf(": "));
             return folder + " has runs from before " + name + " was changed, which are not to be mixed with new ones;"
                     + " choose another folder, or remove that one";
         }
-        return folder + " has the runs of another experiment: there '" + there + "', here '" + here
-                + "'; choose another folder";
+        // a key that has its default may have no line
+        String how = lacksKeyOf(stored, here)
+                ? "only this one has '" + here + "'"
+                : lacksKeyOf(given, there)
+                        ? "only that one has '" + there + "'"
+                        : "there '" + there + "', here '" + here + "'";
+        return folder + " has the runs of another experiment: " + how + "; choose another folder with --out";
+    }
+
+    private static boolean lacksKeyOf(List<String> lines, String line) {
+        String key = line.substring(0, line.indexOf(':') + 1);
+        return !line.startsWith(Origin.CONTENT_OF) && lines.stream().noneMatch(it -> it.startsWith(key));
     }
 
     private void read(Path file, boolean checked) throws IOException {

@@ -138,7 +138,7 @@ class ExperimentRunnerTest {
         assertThatThrownBy(() -> run(LOSSY.replace("loss: 0.1", "loss: 0.2"), folder, 1))
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessage(folder + " has the runs of another experiment: there 'loss: [0.1]', here 'loss: [0.2]';"
-                        + " choose another folder");
+                        + " choose another folder with --out");
     }
 
     @Test

@@ -146,7 +146,8 @@ class OriginsTest {
         assertThatThrownBy(() -> run(1))
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessage(folder.resolve("out") + " has the runs of another experiment: there 'cores: 1000', here"
-                        + " 'cores: " + Runtime.getRuntime().availableProcessors() + "'; choose another folder");
+                        + " 'cores: " + Runtime.getRuntime().availableProcessors()
+                        + "'; choose another folder with --out");
         assertThat(Origin.of(Toys.read("protocol: ToyOneThirdRule\n"))).doesNotContain("cores");
     }
 
