@@ -101,7 +101,7 @@ public enum Key {
             "load",
             "How instances follow each other",
             "sequential",
-            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s, where rate(0/s) or window(0) is a pause"),
+            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s, where a step with the value 0 is a pause"),
     /** How many instances a run has. */
     INSTANCES("instances", "How many instances a run has", "1", "a whole number from 1 on"),
     /** When a run is given up. */

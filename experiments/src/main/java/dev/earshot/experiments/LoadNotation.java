@@ -17,7 +17,10 @@ final class LoadNotation {
 
     static Load load(String text) {
         String[] terms = text.split("\\+(?![^(]*\\))", -1);
-        Load first = steady(terms[0].strip());
+        Load first = step(terms[0].strip());
+        if (isPause(first)) {
+            throw new IllegalArgumentException("a load cannot begin with a pause; expected a rate or a window above 0");
+        }
         NavigableMap<Long, Load> steps = new TreeMap<>();
         for (int i = 1; i < terms.length; i++) {
             String[] parts = terms[i].split("@", -1);

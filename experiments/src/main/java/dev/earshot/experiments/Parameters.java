@@ -423,9 +423,9 @@ public record Parameters(
         }
 
         private static double share(String text) {
-            double share = text.equals("all") ? 1 : FaultNotation.probability(text);
+            double share = text.equals("all") ? 1 : text.equals("none") ? 0 : FaultNotation.probability(text);
             if (share == 0) {
-                throw new IllegalArgumentException("no claim would be checked");
+                throw new IllegalArgumentException("no claim would be checked; expected a share above 0, such as 1%");
             }
             return share;
         }

@@ -74,7 +74,7 @@ class ExperimentTest {
                         x.yaml:7: timeout: '5' needs a unit, such as 5ms
                         x.yaml:8: timeout: 'backoff(5ms)' is not understood; expected backoff(5ms, factor 2, cap 1s) or backoff(5ms, factor 2, cap 1s, decay 0.5)
                         x.yaml:9: crash: p7 does not exist; the processes are p0 to p2
-                        x.yaml:10: load: expected a whole number of at least 1, but got '0'
+                        x.yaml:10: load: a load cannot begin with a pause; expected a rate or a window above 0
                         x.yaml:11: repetitions: expected a whole number of at least 1, but got 'many'
                         x.yaml:12: until: 'soon' is not understood; expected mean or a quantile, and how exactly it is to be known, as in p50 within 5%
                         x.yaml:14: engine: 'ns-3' is not understood; expected simulated, akka or processes
