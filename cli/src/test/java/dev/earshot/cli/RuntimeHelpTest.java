@@ -144,11 +144,11 @@ class RuntimeHelpTest {
         belowTheRoundTrip().with("timeout=170ms").run("--out", "slow");
 
         assertThat(compared("slow", "helped"))
-                .contains("as good", "  warning: the second" + FELL_BACK, "  the first" + FELL_BACK);
+                .contains("better", "  warning: the second" + FELL_BACK, "  the first" + FELL_BACK);
         assertThat(compared("helped", "slow"))
                 .contains("worse", "  warning: the first" + FELL_BACK, "  the second" + FELL_BACK);
         assertThat(compared("helped", "quick"))
-                .contains("as good", "  the first" + FELL_BACK)
+                .contains("better", "  the first" + FELL_BACK)
                 .doesNotContain("warning:");
     }
 

@@ -9,6 +9,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.outcome.ResultOrigins;
+import dev.earshot.experiments.report.ColdStart;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
@@ -129,6 +131,7 @@ final class CompareCommand extends Question {
                     .forEach((criterion, ratio) ->
                             ratios.put(criterion.name().toLowerCase(Locale.ROOT), data(ratio, threshold)));
             setting.put("verdict", verdict(one, worse, open).words());
+            setting.put("better", isBetter(comparison, one, verdict(one, worse, open)));
             setting.put("ratios", ratios);
             settings.add(setting);
         }
@@ -143,6 +146,12 @@ final class CompareCommand extends Question {
 
     private static Verdict verdict(Compared one, Map<Compared, Set<Criterion>> worse, Map<Compared, CostRatio> open) {
         return worse.containsKey(one) ? Verdict.WORSE : open.containsKey(one) ? Verdict.CANNOT_TELL : Verdict.AS_GOOD;
+    }
+
+    /** Better is a case of as good: the mean has fallen by more than the threshold. */
+    private boolean isBetter(Comparison comparison, Compared one, Verdict verdict) {
+        CostRatio mean = comparison.ratios(one).get(Criterion.MEAN);
+        return verdict == Verdict.AS_GOOD && mean != null && mean.isGain(threshold);
     }
 
     /** A ratio with its answer, as data. */
@@ -162,6 +171,7 @@ final class CompareCommand extends Question {
         List<Key> varied = comparison.varied();
         StringBuilder text = new StringBuilder("COMPARED "
                 + Words.count(comparison.settings().size(), "setting") + "   " + first + " with " + second + "\n");
+        ignored.stream().distinct().forEach(key -> text.append(difference(comparison, key)));
         for (Compared one : comparison.settings()) {
             String setting = varied.stream()
                     .map(key -> key.word() + "=" + one.setting().get(key))
@@ -199,7 +209,8 @@ final class CompareCommand extends Question {
                     .map(it -> name(it.getKey()) + " " + it.getValue().text())
                     .collect(Collectors.joining(", "));
             boolean byRatio = criteria.isEmpty() || criteria.stream().anyMatch(ratios::containsKey);
-            text.append("          " + verdict(one, worse, open).words()
+            Verdict verdict = verdict(one, worse, open);
+            text.append("          " + (isBetter(comparison, one, verdict) ? "better" : verdict.words())
                     + (byRatio ? ":" : " by the figures below;") + " ratio of " + shown
                     + (open.containsKey(one) ? "; " + open.get(one).remedy(threshold) : "") + "\n");
             criteria.forEach(criterion -> text.append("          ")
@@ -209,10 +220,24 @@ final class CompareCommand extends Question {
                     .append(" -> ")
                     .append(figure(one.second(), criterion))
                     .append('\n'));
-            help(one, verdict(one, worse, open)).forEach(line -> text.append(line.indent(10)));
+            help(one, verdict).forEach(line -> text.append(line.indent(10)));
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();
+    }
+
+    /** A line with the values of an ignored key on each side; empty if they are the same. */
+    private static String difference(Comparison comparison, Key key) {
+        String before = values(comparison, Compared::first, key);
+        String after = values(comparison, Compared::second, key);
+        return before.equals(after) ? "" : "  " + key.word() + ": " + before + " -> " + after + "\n";
+    }
+
+    private static String values(Comparison comparison, Function<Compared, ComparedRuns> side, Key key) {
+        return comparison.settings().stream()
+                .flatMap(one -> side.apply(one).values(key).stream())
+                .distinct()
+                .collect(Collectors.joining(" and "));
     }
 
     /** The runtime's help on each side. It is a warning for the side in whose favour the verdict is. */
@@ -263,6 +288,9 @@ final class CompareCommand extends Question {
         }
         if (all.stream().anyMatch(one -> one.second().lacksHistograms())) {
             notes.add("the runs of " + second + " " + LatencyText.NO_HISTOGRAMS);
+        }
+        if (all.stream().anyMatch(one -> one.first().startCold() || one.second().startCold())) {
+            notes.add(ColdStart.NOTE);
         }
         if (all.stream().anyMatch(Compared::isPaired)) {
             notes.add("runs that share their random numbers were compared in pairs");

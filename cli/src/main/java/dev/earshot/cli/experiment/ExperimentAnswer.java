@@ -140,9 +140,8 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         return settings == 0
                 ? ""
                 : "  undecided: " + summary.undecided() + " of " + summary.instances()
-                        + " instances before the limit, in "
-                        + Words.count((int) settings, "setting") + " more than the "
-                        + number(100 * undecided) + " % that --undecided allows\n";
+                        + " instances reached the limit; --undecided allows " + number(100 * undecided)
+                        + " %, which is exceeded in " + Words.count((int) settings, "setting") + "\n";
     }
 
     private String text() {
@@ -260,7 +259,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         if (Double.isInfinite(value)) {
             return value > 0 ? "inf" : "-inf";
         }
-        return value == Math.rint(value) || Math.abs(value) >= 1000
+        return value == Math.rint(value) || Math.abs(value) >= 999.5
                 ? String.format(Locale.ROOT, "%.0f", value)
                 : String.format(Locale.ROOT, "%.3g", value);
     }

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
@@ -10,6 +11,7 @@ import dev.earshot.experiments.statistics.RatioEstimator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,7 @@ public final class ComparedRuns {
     private final Optional<PooledLatencies> pool;
     private final boolean lacksHistograms;
     private final ResultOrigins origins;
+    private final Set<List<String>> settings;
 
     /** Keeps of each run only what is compared. */
     static final class Builder {
@@ -52,6 +55,8 @@ public final class ComparedRuns {
         private final RatioEstimator medians = new RatioEstimator();
         private final List<String> outcomes = new ArrayList<>();
         final Set<Long> shared = new HashSet<>();
+        /** The values of all keys, for each setting whose runs are taken together. */
+        final Set<List<String>> settings = new LinkedHashSet<>();
 
         /** @param part the part of its instances that the run decided */
         void add(Run run, double part) {
@@ -76,6 +81,7 @@ public final class ComparedRuns {
         this.decided = runs.decided.build().toArray();
         this.refuted = runs.refuted;
         this.origins = runs.origins;
+        this.settings = runs.settings;
         this.throughput = runs.instances.throughput();
         this.shared = runs.shared;
         this.medians = runs.medians;
@@ -112,6 +118,19 @@ public final class ComparedRuns {
 
     private static double[] present(DoubleStream.Builder values) {
         return values.build().filter(value -> !Double.isNaN(value)).toArray();
+    }
+
+    /** The values that the key has in these runs; several only if the comparison ignores it. */
+    public List<String> values(Key key) {
+        return settings.stream()
+                .map(texts -> texts.get(key.ordinal()))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether they include the {@link ColdStart} of a learning timeout. */
+    public boolean startCold() {
+        return settings.stream().anyMatch(texts -> ColdStart.isMeasured(key -> texts.get(key.ordinal())));
     }
 
     /** Where their results came from. */

@@ -314,6 +314,7 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                 ignored.forEach(key -> setting.set(key.ordinal(), "any"));
                 ComparedRuns.Builder runs = found.computeIfAbsent(setting, key -> new ComparedRuns.Builder());
                 runs.add(run, part);
+                runs.settings.add(texts);
                 try {
                     addInstances(runs, run, texts);
                 } catch (IllegalArgumentException e) {

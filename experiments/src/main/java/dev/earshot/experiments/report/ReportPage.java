@@ -105,14 +105,24 @@ final class ReportPage {
         }
         summary.monitoring().ifPresent(note -> paragraph(note, "muted"));
         paragraph(
-                "Safety claims were monitored at the lock-step cuts of "
-                        + (summary.monitoring().isEmpty() ? "every simulated run" : "those instances")
-                        + (broken == 0 ? "; none was false. " : ". ")
-                        + "Reachable claims were not checked, and termination only where its good rounds occurred. "
-                        + "A latency lasts from the proposal of an instance until " + ends() + ";"
+                checked() + " A latency lasts from the proposal of an instance until " + ends() + ";"
                         + " an undecided one is longer than any. Latencies and throughput are over all instances after any warm-up."
                         + " Bars and brackets are 95 % confidence intervals, with the run as the unit.",
                 "muted");
+    }
+
+    private String checked() {
+        if (summary.settings().stream()
+                .allMatch(it -> it.setting().protocol().spec().claims().isEmpty())) {
+            return "No safety claim is stated, so none was checked.";
+        }
+        if (summary.sum(Metric.WATCHED) == 0) {
+            return "No instance was monitored, so no claim was checked.";
+        }
+        return "Safety claims were monitored at the lock-step cuts of "
+                + (summary.monitoring().isEmpty() ? "every simulated run" : "those instances")
+                + (summary.sum(Metric.BROKEN) == 0 ? "; none was false." : ".")
+                + " Reachable claims were not checked, and termination only where its good rounds occurred.";
     }
 
     private String ends() {
@@ -131,7 +141,8 @@ final class ReportPage {
      * For each setting of the other keys the value of x that decided fastest, and whether another one may be as fast.
      */
     private void best() {
-        if (experiment.axes().get(experiment.x()).size() < 2) {
+        // latencies with different ends measure different things
+        if (experiment.axes().get(experiment.x()).size() < 2 || experiment.x() == Key.END) {
             return;
         }
         List<Key> others = experiment.varied().stream()
@@ -436,7 +447,7 @@ final class ReportPage {
         if (Double.isInfinite(value)) {
             return value > 0 ? "∞" : "−∞";
         }
-        return Math.abs(value) >= 1000 || value == Math.rint(value)
+        return Math.abs(value) >= 999.5 || value == Math.rint(value)
                 ? String.format(Locale.ROOT, "%,.0f", value)
                 : String.format(Locale.ROOT, "%.3g", value);
     }

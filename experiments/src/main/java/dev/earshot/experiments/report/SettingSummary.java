@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
@@ -46,6 +47,19 @@ public record SettingSummary(
     /** Whether it decided enough of its instances to be ranked. */
     public boolean decides() {
         return 100 * sum(Metric.DECIDED) >= ComparisonWithBest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
+    }
+
+    /** Whether its load has steps, and its runs are known to stop proposing before the first. */
+    boolean endsBeforeLoadSteps() {
+        long step = setting.parameters().load().nextStep(0);
+        RunDesign design = setting.parameters().design();
+        if (step == Long.MAX_VALUE || design.duration() > 0) {
+            return step < Long.MAX_VALUE && !design.proposesAt(step);
+        }
+        double[] measured = values(Metric.MEASURED);
+        return design.warmInstances() == 0
+                && measured.length > 0
+                && Arrays.stream(measured).allMatch(nanos -> design.warmNanos() + nanos < step);
     }
 
     /** The figure of every run that has it. */

@@ -254,6 +254,12 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                         "until was not reached in " + open + " of " + settings.size() + " settings; raise repetitions");
             }
         });
+        if (settings.stream().anyMatch(it -> ColdStart.isMeasured(it.setting().texts()::get))) {
+            notes.add(ColdStart.NOTE);
+        }
+        if (settings.stream().anyMatch(SettingSummary::endsBeforeLoadSteps)) {
+            notes.add("runs ended before the first step of their load; give a duration that includes the steps");
+        }
         if (sum(Metric.CUT_OFF) > 0) {
             notes.add("limit is too short: runs were still deciding when it cut off " + sum(Metric.CUT_OFF) + " of "
                     + instances() + " instances, which latencies leave out; raise limit, or give a duration");
@@ -284,6 +290,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                 ? Optional.empty()
                 : Optional.of("monitored: " + sum(Metric.WATCHED) + " of " + sum(Metric.PROPOSED)
                         + " instances (monitor: " + String.join(", ", shares)
-                        + "); no claim or predicate was checked in the others");
+                        + "); no claim or predicate was checked in the others"
+                        + (sum(Metric.WATCHED) == 0 ? ", so raise monitor" : ""));
     }
 }

@@ -86,6 +86,11 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
         return high() <= 1 + tolerance ? Verdict.AS_GOOD : low() > 1 + tolerance ? Verdict.WORSE : Verdict.CANNOT_TELL;
     }
 
+    /** Whether the baseline would be worse than the candidate, if the two changed places. */
+    public boolean isGain(double tolerance) {
+        return high() * (1 + tolerance) < 1;
+    }
+
     /**
      * About how many runs of each side would give an answer: twice those that suffice if the estimate stays, since it will
      * move. Empty if undecided instances leave the ratio unbounded.

@@ -1,0 +1,100 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A study says what would make its figures mislead, and its plots show only what was measured. */
+@Tag("medium")
+class StudyCaveatsTest {
+    private static final String COLD = "a learning timeout starts each run at its maximum";
+    private static final String UNREACHED = "runs ended before the first step of their load";
+
+    @TempDir
+    Path folder;
+
+    private Study lastVoting() {
+        return Study.in(folder, "protocol=LastVoting", "delay=5ms", "timeout=50ms", "rules=plain", "repetitions=1");
+    }
+
+    private String stored(String file) throws IOException {
+        return Files.readString(folder.resolve(file));
+    }
+
+    @Test
+    void a_learning_timeout_without_a_warm_up_gets_a_note() {
+        Study learning = lastVoting().with("timeout=adaptive(2ms, 1s)", "instances=3");
+
+        assertThat(learning.run("--out", "cold").out()).contains(COLD);
+        assertThat(learning.with("warm-up=1").run("--out", "warm").out()).doesNotContain(COLD);
+        assertThat(lastVoting().with("instances=3").run("--out", "fixed").out()).doesNotContain(COLD);
+        assertThat(compared("fixed", "cold", "timeout")).contains(COLD);
+    }
+
+    @Test
+    void a_comparison_names_what_differs_and_calls_a_clear_gain_better() {
+        Study repeated = lastVoting().with("repetitions=8");
+        repeated.run("--out", "near");
+        repeated.with("delay=5.1ms").run("--out", "similar");
+        repeated.with("delay=10ms").run("--out", "far");
+
+        assertThat(compared("far", "near", "delay")).contains("  delay: 10ms -> 5ms\n", "better: ratio of mean 0.500");
+        assertThat(compared("similar", "near", "delay")).contains("as good: ratio of mean 0.980");
+        assertThat(compared("near", "far", "delay")).contains("worse: ").doesNotContain("better");
+    }
+
+    private String compared(String first, String second, String key) {
+        return Ran.in(folder, "experiment", "compare", first, second, "--ignore", key)
+                .out();
+    }
+
+    @Test
+    void steps_of_a_load_that_no_run_reaches_get_a_note() {
+        Study stepped = lastVoting().with("load=rate(20/s) + rate(0/s)@1s..2s");
+
+        assertThat(stepped.run("--out", "one").out()).contains(UNREACHED);
+        assertThat(stepped.with("duration=1s").run("--out", "short").out()).contains(UNREACHED);
+        assertThat(stepped.with("duration=3s").run("--out", "long").out()).doesNotContain(UNREACHED);
+        assertThat(stepped.with("instances=60").run("--out", "many").out()).doesNotContain(UNREACHED);
+    }
+
+    @Test
+    void the_line_of_latencies_has_a_gap_in_a_pause() throws IOException {
+        lastVoting().with("load=sequential + window(0)@1s..2s", "duration=3s").run("--out", "e");
+
+        assertThat(stored("e/plots/latency-over-time.svg"))
+                .containsPattern(Pattern.compile("d=\"M[^M\"]*H[^M\"]*M[^M\"]*H[^M\"]*\" fill=\"none\""));
+    }
+
+    @Test
+    void a_setting_that_does_not_decide_has_no_mean_in_the_plot() throws IOException {
+        lastVoting().with("timeout=2ms,50ms", "limit=1s").run("--out", "e");
+
+        assertThat(stored("e/plots/latency-mean.csv")).contains(",2,inf,", ",50,20,");
+        assertThat(stored("e/plots/latency-mean.svg")).contains("× undecided");
+    }
+
+    @Test
+    void a_report_without_a_monitored_instance_calls_no_claim_checked() throws IOException {
+        Ran ran = lastVoting().with("monitor=0.0001%").run("--out", "e");
+
+        assertThat(ran.out()).contains("monitored: 0 of 1 instances", "raise monitor");
+        assertThat(stored("e/report.html"))
+                .contains("No instance was monitored")
+                .doesNotContain("none was false");
+    }
+
+    @Test
+    void a_key_that_only_one_study_has_is_named_as_the_difference() {
+        lastVoting().run("--out", "e");
+
+        assertThat(lastVoting().with("monitor=10%").run("--out", "e").err())
+                .contains("another experiment: only this one has 'monitor: [0.1]'");
+    }
+}

@@ -1,0 +1,27 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Key;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A learning timeout starts each run at its maximum. Without a warm-up, short runs measure mostly that start. It is read
+ * from the values of the keys, which are all that a stored study has.
+ */
+@NullMarked
+public final class ColdStart {
+    /** What a report says of such runs. */
+    public static final String NOTE =
+            "a learning timeout starts each run at its maximum; set warm-up to leave out the instances in which it learns";
+
+    private static final Pattern LEARNING = Pattern.compile("\\b(adaptive|jacobson|chen|phi)\\(");
+
+    private ColdStart() {}
+
+    /** Whether the setting with these values measures the start of a learning timeout. */
+    static boolean isMeasured(Function<Key, String> values) {
+        return LEARNING.matcher(values.apply(Key.TIMEOUT)).find()
+                && values.apply(Key.WARM_UP).equals(Key.WARM_UP.byDefault());
+    }
+}
