@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
 # What plain `earshot verify` says of bugs from public reports, in CPU time of whole processes.
-# Called by benchmarks/run bugs OTHER_LAUNCHER [BUG …]; units.sh has the settings.
+# Called by benchmarks/run bugs [BUG …]; timing.sh has the settings.
 set -euo pipefail
-[ $# -ge 1 ] || { echo "usage: benchmarks/run bugs OTHER_LAUNCHER [BUG …]" >&2; exit 3; }
-other=$1
-shift
-# shellcheck source=benchmarks/units.sh
-. benchmarks/units.sh
+# shellcheck source=benchmarks/timing.sh
+. benchmarks/timing.sh
 sources=protocols/src/test/java/dev/earshot/protocols/reported
 all=$(grep -l 'Report: ' "$sources"/*.java | sed 's|.*/||; s|\.java$||')
 for bug; do
@@ -15,10 +12,10 @@ done
 
 bugs=${*:-$all}
 
-measure_unit "$other" 5
+prepare 40
 mapfile -t files < <(grep -L 'org.junit' "$sources"/*.java)
 javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -nowarn -d "$work/classes" "${files[@]}"
-printf '| bug | verdict | run | CPU, s | units |\n|---|---|---|--:|--:|\n'
+printf '| bug | verdict | run | CPU, s |\n|---|---|---|--:|\n'
 for bug in $bugs; do
   timed limited "$this" verify "dev.earshot.protocols.reported.$bug" --classpath "$work/classes" --no-cache --out "$work/out"
   run=$(sed -n 's/^REFUTED .* \(n=[0-9]*, [0-9]* rounds\), executed$/\1/p' "$work/log" | sed -n 1p)

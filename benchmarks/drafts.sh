@@ -1,13 +1,10 @@
 #!/usr/bin/env bash
 # What plain `earshot verify` proves of untouched drafts, and how long their author waits. Nothing else of a draft is printed.
-# Called by benchmarks/run drafts OTHER_LAUNCHER [SOURCES …]; units.sh has the settings. SOURCES are Java files, folders or
+# Called by benchmarks/run drafts [SOURCES …]; timing.sh has the settings. SOURCES are Java files, folders or
 # tar archives of them, or names in cli/src/test/drafts/published. Each file has one algorithm, which is named like the file.
 set -euo pipefail
-[ $# -ge 1 ] || { echo 'usage: benchmarks/run drafts OTHER_LAUNCHER [FILE | FOLDER | ARCHIVE | DRAFT …]' >&2; exit 3; }
-# shellcheck source=benchmarks/units.sh
-. benchmarks/units.sh
-other=$1
-shift
+# shellcheck source=benchmarks/timing.sh
+. benchmarks/timing.sh
 published=cli/src/test/drafts/published
 reports=target/drafts
 [ $# -ge 1 ] || set -- "$published"
@@ -72,14 +69,14 @@ for argument; do sources_of "$argument"; done >"$work/sources"
 mapfile -t sources <"$work/sources"
 # a draft that does not compile must not keep the others from running
 compiled "${sources[@]}" || for source in "${sources[@]}"; do compiled "$source" || :; done
-measure_unit "$other" 7
+prepare 60
 
-printf '| draft | safe | complete | CPU until the open goal, s | CPU until the report, s | units |\n|---|---|---|--:|--:|--:|\n'
+printf '| draft | safe | complete | CPU until the open goal, s | CPU until the report, s |\n|---|---|---|--:|--:|\n'
 for source in "${sources[@]}"; do
   name=$(basename "$source" .java)
   class=$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$source")$name
   if [ ! -f "$work/classes/${class//.//}.class" ]; then
-    printf '| %s | does not compile | no | | | |\n' "$name"
+    printf '| %s | does not compile | no | | |\n' "$name"
     continue
   fi
   : >"$work/goal"

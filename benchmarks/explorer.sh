@@ -1,24 +1,16 @@
 #!/usr/bin/env bash
-# The CPU time of earshot explore as a whole process, beside another release, Spin and a search by hand. Linux only.
-# Called by benchmarks/run explorer OTHER_LAUNCHER [ROW …]; EARSHOT names the launcher to measure, this clone's by default.
-# A run is stopped after LIMIT CPU-seconds, 60 by default. SIDES=this or SIDES=other measures one release only.
-# The rows spin and floor need spin and gcc, and javac.
+# The CPU time of earshot explore as a whole process, beside Spin and a search in plain Java.
+# Called by benchmarks/run explorer [ROW …]; pairs.sh has the settings. A run is stopped after LIMIT CPU-seconds, 60 by
+# default. The rows spin and floor need spin and gcc, and javac.
 set -euo pipefail
-export LC_ALL=C
-[ $# -ge 1 ] || { echo 'usage: benchmarks/run explorer OTHER_LAUNCHER [ROW …]' >&2; exit 3; }
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-this=${EARSHOT:-$root/earshot}
-other=$(realpath "$1")
-shift
+# shellcheck source=benchmarks/pairs.sh
+. benchmarks/pairs.sh
 [ $# -gt 0 ] || set -- last-voting paxos leader-vote nothing flood spin start floor seven
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 TIMEFORMAT='%U %S'
 three=(--claim agreement --claim validity --claim irrevocability)
-# the launchers build, and make their class archives
-"$this" --version >/dev/null
-"$other" --version >/dev/null
 
 # Prints a label, the CPU time of a command, and the states that it has stored.
 measure() {
@@ -34,7 +26,7 @@ measure() {
 explore() {
   local side=$1
   shift
-  [[ ${SIDES:-this other} == *$side* ]] || return 0
+  [ -n "${!side}" ] || return 0
   measure "$side: $1 $2 $3 ${4:+...}" "${!side}" explore "$@" --threads 1 --verbose
 }
 
@@ -55,8 +47,7 @@ for row; do
     last-voting) pair LastVoting --n 4 ;;
     paxos) pair Paxos --n 4 ;;
     leader-vote)
-      javac -g -cp "$(find "$(dirname "$other")/.." "$(dirname "$other")" -maxdepth 3 -name earshot-cli.jar | tail -1)" \
-        -d classes "$root/docs/tutorial/tutorial/LeaderVote.java"
+      javac -g -cp "$root/specs/target/classes" -d classes "$root/docs/tutorial/tutorial/LeaderVote.java"
       pair tutorial.LeaderVote --n 5 --classpath classes
       ;;
     nothing) pair LatticeAgreement --n 4 ;;
@@ -75,10 +66,7 @@ for row; do
         measure "floor: n = $n" java -XX:+UseSerialGC -cp classes dev.earshot.benchmarks.explorer.LastVotingFloor "$n"
       done
       ;;
-    seven)
-      explore this LastVoting --n 7 "${three[@]}"
-      explore other LastVoting --n 4 "${three[@]}"
-      ;;
+    seven) explore this LastVoting --n 7 "${three[@]}" ;;
     *) echo "benchmarks/run explorer: there is no row $row" >&2; exit 3 ;;
   esac
 done

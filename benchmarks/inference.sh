@@ -1,17 +1,14 @@
 #!/usr/bin/env bash
 # What plain `earshot verify` proves without auxiliary invariants, in CPU time of whole processes.
-# Called by benchmarks/run inference OTHER_LAUNCHER [ROW …]; units.sh has the settings.
+# Called by benchmarks/run inference [ROW …]; timing.sh has the settings.
 set -euo pipefail
 rows='classics catalogue drafts broken'
-[ $# -ge 1 ] || { echo "usage: benchmarks/run inference OTHER_LAUNCHER [ROW …]; the rows are $rows" >&2; exit 3; }
-other=$1
-shift
 for row; do
   [[ " $rows " = *" $row "* ]] || { echo "benchmarks/run inference: $row is none of $rows" >&2; exit 3; }
 done
 rows=${*:-$rows}
-# shellcheck source=benchmarks/units.sh
-. benchmarks/units.sh
+# shellcheck source=benchmarks/timing.sh
+. benchmarks/timing.sh
 drafts=cli/src/test/drafts/inference
 libraries=benchmarks/target/classes:$(<benchmarks/target/classpath)
 
@@ -36,10 +33,10 @@ measured() {
   print_row "$1 | ${2##*.} | $verdict" | tee -a "$work/table"
 }
 
-measure_unit "$other" 6
+prepare 50
 java -cp "$libraries" dev.earshot.benchmarks.inference.InvariantStripper protocols/src/main/java "$work"
 
-printf '| row | algorithm | verdict | CPU, s | units |\n|---|---|---|--:|--:|\n'
+printf '| row | algorithm | verdict | CPU, s |\n|---|---|---|--:|\n'
 for row in $rows; do
   case $row in
     classics) files=("$work"/bare/{OneThirdRule,LastVoting,Paxos,ThreePhaseCommit}.java) ;;

@@ -1,20 +1,16 @@
 #!/usr/bin/env bash
-# An author's loop as whole processes, in alternating pairs with another release. Linux only.
-# Called by benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; EARSHOT names the launcher to measure, ./earshot by default.
+# An author's loop of verify and watch, as whole processes.
+# Called by benchmarks/run loop [RUNS [ROW …]]; pairs.sh has the settings. The rows on edits and sequences are compared
+# with the other release's verification of LastVoting without a cache.
 set -euo pipefail
-export LC_ALL=C
+# shellcheck source=benchmarks/pairs.sh
+. benchmarks/pairs.sh
 rows='LastVoting OneThirdRule Paxos unchanged property invariant watch-property watch-invariant catalogue sequences simulate collections explore'
-[ $# -ge 1 ] || { echo "usage: benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; the rows are $rows" >&2; exit 3; }
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-this=${EARSHOT:-$root/earshot}
-other=$1
-pairs=${2:-10}
-[ $# -le 2 ] || rows=${*:3}
+runs=${1:-10}
+[ $# -le 1 ] || rows=${*:2}
 work=$(mktemp -d)
 watcher=
 trap '[ -z "$watcher" ] || kill "$watcher"; rm -rf "$work"' EXIT
-"$this" list >/dev/null
-"$other" list >/dev/null
 export XDG_CACHE_HOME=$work/cache
 TIMEFORMAT='%R %U %S'
 
@@ -23,8 +19,10 @@ since() {
 }
 
 # Runs a command that must succeed. Sets wall, cpu, peak (MiB) and first, the seconds until the provisional answer.
+# Without a launcher, as when there is no other release, they are 0.
 timed() {
   local start=$EPOCHREALTIME user system
+  [ -n "$1" ] || { wall=0 cpu=0 peak=0 first=0; : >"$work/out"; return; }
   rm -f "$work/first"
   echo 0 >"$work/peak"
   { time sampled "$@" 2>&1 >"$work/out" | provisional "$start"; } 2>"$work/time" \
@@ -148,18 +146,19 @@ row() {
         timed "$this" verify "dev.earshot.protocols.sequence.OneStep\$Fast" -P f=1
         cp -R "$results" "$work/parts"
       fi
-      timed "$this" verify LastVoting --no-cache
+      timed "$other" verify LastVoting --no-cache
       other_cpu=$cpu
       for whole in ConsensusCommit OneStepLastVoting OneStepPaxos; do
         rm -rf "$results"
         cp -R "$work/parts" "$results"
         timed "$this" verify "$whole"
-        pair "$whole, parts cached, beside this release's LastVoting cold, CPU s" "$cpu" "$other_cpu"
+        pair "$whole, parts cached, CPU s" "$cpu" "$other_cpu"
       done
       ;;
     simulate)
       both simulate LastVoting --n 5 --loss 0.1 --runs 60000 --seed 1
-      tail -n 1 "$work/out" | cmp -s - "$work/other" || { echo 'the two releases simulate different runs' >&2; exit 1; }
+      [ -z "$other" ] || tail -n 1 "$work/out" | cmp -s - "$work/other" \
+        || { echo 'the two releases simulate different runs' >&2; exit 1; }
       # shellcheck disable=SC2016 # Markdown
       pair '`simulate LastVoting --n 5 --loss 0.1 --runs 60000`, wall s' "$wall" "$other_wall"
       ;;
@@ -184,13 +183,13 @@ spread() {
   sort -g | awk '{ v[NR] = $1 } END { print v[1], (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2, v[NR] }'
 }
 
-echo '| what | pairs | this release | the other | ratio | least to greatest ratio |'
-echo '|---|--:|--:|--:|--:|--:|'
+echo "| what | median of $runs |${other:+ the other release | ratio | least to greatest ratio |}"
+echo "|---|--:|${other:+--:|--:|--:|}"
 for name in $rows; do
   : >"$work/pairs"
   # two rows make the same edits
   rm -rf "$work/cache/earshot/results"
-  for ((i = 1; i <= pairs; i++)); do
+  for ((i = 1; i <= runs; i++)); do
     row "$name" "$i"
   done
   [ -z "$watcher" ] || kill "$watcher"
@@ -198,8 +197,9 @@ for name in $rows; do
   cut -f 1 "$work/pairs" | awk '!seen[$0]++' | while IFS= read -r what; do
     figures=$(grep -F "$what" "$work/pairs" | cut -f 2,3)
     read -r _ ours _ < <(cut -f 1 <<<"$figures" | spread)
+    [ -n "$other" ] || { printf '| %s | %.1f |\n' "$what" "$ours"; continue; }
     read -r _ theirs _ < <(cut -f 2 <<<"$figures" | spread)
     read -r least ratio greatest < <(awk '{ print $1 / $2 }' <<<"$figures" | spread)
-    printf '| %s | %d | %.1f | %.1f | %.2f | %.2f to %.2f |\n' "$what" "$pairs" "$ours" "$theirs" "$ratio" "$least" "$greatest"
+    printf '| %s | %.1f | %.1f | %.2f | %.2f to %.2f |\n' "$what" "$ours" "$theirs" "$ratio" "$least" "$greatest"
   done
 done

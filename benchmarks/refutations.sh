@@ -1,23 +1,14 @@
 #!/usr/bin/env bash
-# The CPU time until verify prints the run against a wrong edit of the tutorial's LeaderVote, beside another release.
-# Linux only. Called by benchmarks/run refutations OTHER_CLONE [PAIRS]; EARSHOT names the launcher to measure, this
-# clone's by default.
+# The CPU time until verify prints the run against a wrong edit of the tutorial's LeaderVote.
+# Called by benchmarks/run refutations [RUNS]; pairs.sh has the settings.
 set -euo pipefail
-export LC_ALL=C
-[ $# -ge 1 ] || { echo 'usage: benchmarks/run refutations OTHER_CLONE [PAIRS]' >&2; exit 3; }
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-this=${EARSHOT:-$root/earshot}
-other=$(cd "$1" && pwd)
-pairs=${2:-3}
+# shellcheck source=benchmarks/pairs.sh
+. benchmarks/pairs.sh
 work=$(mktemp -d)
 running=
 trap '[ -z "$running" ] || kill "$running"; rm -rf "$work"' EXIT
 export XDG_CACHE_HOME=$work/cache
-TIMEFORMAT='%U %S'
 cd "$work"
-# the launchers build, and make their class archives
-"$this" --version >/dev/null
-"$other/earshot" --version >/dev/null
 
 names=(right 'any estimate' 'one confirmation' 'a stale confirmation' 'the oldest estimate')
 edits=(
@@ -29,7 +20,7 @@ edits=(
 )
 for i in "${!edits[@]}"; do
   sed "${edits[i]}" "$root/docs/tutorial/tutorial/LeaderVote.java" >LeaderVote.java
-  javac -g -cp "$other/cli/target/earshot-cli.jar" -d "edit-$i" LeaderVote.java
+  javac -g -cp "$root/specs/target/classes" -d "edit-$i" LeaderVote.java
 done
 
 # Notes the CPU time of a verification when its first run appears, and ends it. Arguments: side, launcher, row, edit.
@@ -69,18 +60,10 @@ measure() {
     cp -R warm "$results"
     until_run "$1" "$2" "${names[i]}, after the right version" "$i"
   done
-  { time "$2" verify Paxos --no-cache >/dev/null 2>&1; } 2>cpu
-  awk -v side="$1" '{ print "Paxos, cold, until it is proved\t" side "\t" $1 + $2 }' cpu >>figures
 }
 
-for ((pair = 0; pair < pairs; pair++)); do
-  measure other "$other/earshot"
+for ((run = 0; run < ${1:-3}; run++)); do
+  [ -z "$other" ] || measure other "$other"
   measure this "$this"
 done
-echo '| until the run is printed | this release, CPU s | the other | ratio |'
-echo '|---|--:|--:|--:|'
-awk -F '\t' -v pairs="$pairs" '!seen[$1]++ { rows[++n] = $1 } { mean[$1, $2] += $3 / pairs } END {
-  for (i = 1; i <= n; i++) {
-    ours = sprintf("%.1f", mean[rows[i], "this"]); theirs = sprintf("%.1f", mean[rows[i], "other"])
-    printf "| %s | %s | %s | %.2f |\n", rows[i], ours, theirs, ours / theirs
-  } }' figures
+print_means 'until the run is printed' <figures

@@ -1,25 +1,22 @@
 #!/usr/bin/env bash
 # The conditions that `earshot thresholds` derives and proves from no invariant, in CPU time of whole processes.
-# Called by benchmarks/run thresholds OTHER_LAUNCHER [ALGORITHM …]; units.sh has the settings.
+# Called by benchmarks/run thresholds [ALGORITHM …]; timing.sh has the settings.
 set -euo pipefail
 all='LastVoting ShortLastVoting NewAlgorithm OneThirdRule OneStepWithLiars'
-[ $# -ge 1 ] || { echo "usage: benchmarks/run thresholds OTHER_LAUNCHER [ALGORITHM …]; those are $all" >&2; exit 3; }
-other=$1
-shift
 for name; do
   [[ " $all " = *" $name "* ]] || { echo "benchmarks/run thresholds: $name is none of $all" >&2; exit 3; }
 done
-# shellcheck source=benchmarks/units.sh
-. benchmarks/units.sh
+# shellcheck source=benchmarks/timing.sh
+. benchmarks/timing.sh
 names=${*:-$all}
 libraries=$(<benchmarks/target/classpath)
 
-measure_unit "$other" 12
+prepare 100
 java -cp "$libraries" dev.earshot.verifier.family.FlexibleVariants "$work/sources"
 javac -encoding UTF-8 -g -proc:none -cp "$libraries" -d "$work/classes" "$work"/sources/*.java \
   verifier/src/test/java/dev/earshot/verifier/blocks/OneStepWithLiars.java
 
-printf '| algorithm | condition | verdict | CPU, s | units |\n|---|---|---|--:|--:|\n'
+printf '| algorithm | condition | verdict | CPU, s |\n|---|---|---|--:|\n'
 for name in $names; do
   class=Flexible$name
   [ "$name" != OneStepWithLiars ] || class=dev.earshot.verifier.blocks.$name
