@@ -79,8 +79,8 @@ public final class Main {
                 .findFirst()
                 .ifPresent(caller -> {
                     console.err()
-                            .println("error: code that ran ended the process, at " + ProtocolException.place(caller)
-                                    + "; let it throw an exception, so that there is an answer");
+                            .println("error: the code at " + ProtocolException.place(caller)
+                                    + " exited the JVM; throw an exception instead");
                     console.err().flush();
                     Runtime.getRuntime().halt(Exit.BAD_INPUT.code());
                 });

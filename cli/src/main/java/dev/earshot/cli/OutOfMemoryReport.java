@@ -14,7 +14,7 @@ final class OutOfMemoryReport {
     /** Built ahead, since there may be no memory to build it when it is needed. */
     static final String ERROR = "error: Java ran out of memory or threads, with a heap of "
             + (Runtime.getRuntime().maxMemory() >> 20)
-            + " MiB; ask for less, or give it a larger heap with EARSHOT_JAVA_OPTS=-Xmx<size>";
+            + " MiB; try a smaller problem, or raise the heap with EARSHOT_JAVA_OPTS=-Xmx<size>";
 
     private OutOfMemoryReport() {}
 

@@ -48,9 +48,8 @@ public final class Shell {
         }
         int worse = code == Exit.HOLDS.code() ? Exit.BAD_INPUT.code() : code;
         console.err()
-                .println(
-                        "error: not all of the output could be written, so do not rely on what was; the disk may be full,"
-                                + " or whoever reads it has stopped; the exit code is " + worse);
+                .println("error: the output is incomplete, because the disk is full or the pipe was closed;"
+                        + " the exit code is " + worse);
         return worse;
     }
 
@@ -127,12 +126,15 @@ public final class Shell {
                         .map(option -> option.longestName())
                         .toList();
                 return argument.startsWith("-")
-                        ? "unknown option " + argument + Nearest.question(argument, options) + "; see " + help
+                        ? "unknown option " + argument + Nearest.question(argument, options, "see " + help)
                         : "unexpected argument '" + argument + "'; see " + help;
             }
             return "unknown command '" + argument + "'"
-                    + Nearest.question(argument, where.getSubcommands().keySet()) + "; the commands are "
-                    + String.join(", ", where.getSubcommands().keySet());
+                    + Nearest.question(
+                            argument,
+                            where.getSubcommands().keySet(),
+                            "the commands are "
+                                    + String.join(", ", where.getSubcommands().keySet()));
         }
         String message = e.getMessage();
         return Character.toLowerCase(message.charAt(0)) + message.substring(1) + "; see " + help;
@@ -140,7 +142,7 @@ public final class Shell {
 
     private static int broken(PrintStream err, Throwable e, String... args) {
         err.println("internal error: earshot " + String.join(" ", args)
-                + " broke a rule of its own; this is a bug in Earshot, please report it with what follows");
+                + " failed; this is a bug in Earshot, please report it with the stack trace below");
         e.printStackTrace(err);
         return Exit.INTERNAL_ERROR.code();
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         description = {
             "Verify each PROTOCOL, and again whenever class files on --classpath have changed, until Ctrl-C.",
-            "What a change does not touch is not proved again. Compile as you always do: by an editor, or a build."
+            "Proofs that a change does not affect are reused. Compile with your editor or build as usual."
         })
 final class WatchCommand implements Command {
     @Parameters(arity = "1..*", paramLabel = "PROTOCOL", description = "Classes on --classpath.")

@@ -154,9 +154,8 @@ class AkkaReplayTest {
 
         assertThat(akka.both())
                 .isEqualTo(
-                        "error: 'middle.itf.json' cannot be replayed on Akka: the run is taken up in the state at the"
-                                + " start of round 1, which may be unreachable, and processes on Akka start with their inputs;"
-                                + " replay it in lock-step\n");
+                        "error: 'middle.itf.json' cannot be replayed on Akka: the run starts from a stored state"
+                                + " in round 1, but processes on Akka can only start from their inputs; replay it in lock-step\n");
         assertThat(akka.exit()).isEqualTo(3);
     }
 

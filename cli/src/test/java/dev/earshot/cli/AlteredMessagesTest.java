@@ -61,10 +61,9 @@ class AlteredMessagesTest {
         Ran akka = earshot("replay", run, "--classpath", classes, "--on", "akka");
 
         assertThat(akka.both())
-                .isEqualTo(
-                        "error: '" + run + "' cannot be replayed on Akka: in round 1 of the run messages are altered on"
-                                + " their way, and those between processes on Akka arrive as they were sent; replay it in"
-                                + " lock-step\n");
+                .isEqualTo("error: '" + run
+                        + "' cannot be replayed on Akka: in round 1 the run alters messages, which a replay on"
+                        + " Akka cannot do; replay it in lock-step\n");
         assertThat(akka.exit()).isEqualTo(3);
     }
 
@@ -75,9 +74,8 @@ class AlteredMessagesTest {
 
             assertThat(ran.both())
                     .isEqualTo(
-                            "error: AlteredVote assumes how messages are altered on their way, and here all arrive as"
-                                    + " they were sent, so that a run would say nothing of what the algorithm is made for; try it"
-                                    + " with altered messages: an adversary (in a run --adversary 'liars(p0)'), earshot sample, earshot explore\n");
+                            "error: AlteredVote is designed for altered messages, but none would be altered here;"
+                                    + " add an adversary, such as --adversary 'liars(p0)', or use earshot sample or earshot explore\n");
             assertThat(ran.exit()).isEqualTo(3);
         }
         Ran experiment = earshot(
@@ -90,7 +88,7 @@ class AlteredMessagesTest {
                 "n=5",
                 "--set",
                 "synchrony=acknowledged");
-        assertThat(experiment.both()).contains("AlteredVote assumes how messages are altered on their way");
+        assertThat(experiment.both()).contains("AlteredVote is designed for altered messages");
         assertThat(experiment.exit()).isEqualTo(3);
     }
 
@@ -124,7 +122,7 @@ class AlteredMessagesTest {
     void nobody_lies_to_an_algorithm_that_claims_nothing_of_that() {
         assertThat(earshot("simulate", "LastVoting", "--n", "3", "--adversary", "liars(p0)")
                         .err())
-                .contains("LastVoting claims nothing of runs in which messages are altered");
+                .contains("LastVoting has no claims about runs with altered messages");
     }
 
     @Tag("medium")

@@ -36,7 +36,7 @@ class BadInputTest {
         refused(
                 "no command is given; the commands are list, show, verify, watch, explain, infer, sweep, thresholds, explore, run, simulate, sample, experiment, merge, replay, ui, node, propose, status, journal, certificates, worker, log, new, completion; see earshot --help");
         refused(
-                "unknown command 'smaple'; did you mean sample?; the commands are list, show, verify, watch, explain, infer, sweep, thresholds, explore, run, simulate, sample, experiment, merge, replay, ui, node, propose, status, journal, certificates, worker, log, new, completion",
+                "unknown command 'smaple'; did you mean sample? The commands are list, show, verify, watch, explain, infer, sweep, thresholds, explore, run, simulate, sample, experiment, merge, replay, ui, node, propose, status, journal, certificates, worker, log, new, completion",
                 "smaple");
         refused(
                 "unknown command 'prove'; the commands are list, show, verify, watch, explain, infer, sweep, thresholds, explore, run, simulate, sample, experiment, merge, replay, ui, node, propose, status, journal, certificates, worker, log, new, completion",
@@ -57,8 +57,8 @@ class BadInputTest {
     void values_of_parameters_that_no_group_allows() {
         for (String command : List.of("verify", "show")) {
             refused(
-                    "FloodMin is for no group that was tried with f=-1: it requires 0 <= f < n (n = 4, f = -1); give other"
-                            + " values with -P, or none",
+                    "FloodMin allows no group size that was tried with f=-1: it requires 0 <= f < n (n = 4,"
+                            + " f = -1); give other values with -P, or none",
                     command,
                     "FloodMin",
                     "-P",
@@ -111,17 +111,18 @@ class BadInputTest {
     @Test
     void inputs_that_cannot_be_made_up_as_given() {
         String third = Third.class.getName();
-        String none = "no inputs of Third among 3 were found in 1000 tries that are as given: \"there are more than"
-                + " three\"; made-up inputs are a few small values, so let init() make such a state of some, or give"
-                + " inputs yourself where a run takes them";
+        String none = "no inputs of Third among 3 were found in 1000 tries that satisfy the preconditions"
+                + " \"there are more than three\"; generated inputs are a few small values, so let init()"
+                + " derive such a state from them, or give the inputs yourself";
 
         refused(none, "sample", third, "--n", "3", "-P", "k=3");
         refused(none, "simulate", third, "--n", "3", "-P", "k=3");
         refused(none, "experiment", "--set", "protocol=" + third + "(k=3)", "--set", "inputs=random");
         for (String engine : List.of("simulated", "akka")) {
             refused(
-                    "inputs is 'equal': the inputs 2,2,2 of Third are not as given: \"there are more than three\" is false"
-                            + " of them, and nothing is claimed of such runs; choose random inputs, which always meet the condition",
+                    "inputs is 'equal': the inputs 2,2,2 of Third violate the precondition \"there are more"
+                            + " than three\", so the claims do not cover such a run;"
+                            + " choose random inputs, which always meet the condition",
                     "experiment",
                     "--set",
                     "protocol=" + third + "(k=3)",
@@ -156,7 +157,7 @@ class BadInputTest {
     @Test
     void an_option_that_is_unknown_twice_there_or_without_its_value() {
         refused(
-                "unknown option --round; did you mean --rounds?; see earshot sample --help",
+                "unknown option --round; did you mean --rounds? See earshot sample --help",
                 "sample",
                 "LastVoting",
                 "--n",
@@ -206,9 +207,9 @@ class BadInputTest {
                 assertThat(ran.err())
                         .as("%s %s", command, n)
                         .matches("error: invalid value for option '--n': " + n
-                                + " processes are too many here: a place for"
-                                + " each message of a round, from each of them to each, takes [0-9.]+ GB at least, and the"
-                                + " heap of Java has [0-9.]+ GB; take fewer, or a larger heap by EARSHOT_JAVA_OPTS=-Xmx…"
+                                + " processes are too many: the messages of one"
+                                + " round need at least [0-9.]+ GB, and the heap has [0-9.]+ GB;"
+                                + " use fewer, or raise the heap with EARSHOT_JAVA_OPTS=-Xmx…"
                                 + " \\(up to 16777216 processes\\); see earshot " + command + " --help\n");
                 assertThat(ran.exit()).as("%s %s", command, n).isEqualTo(3);
             }
@@ -219,8 +220,7 @@ class BadInputTest {
     void more_runs_than_there_are_seeds() {
         String last = Long.toString(Long.MAX_VALUE);
         refused(
-                "--seed " + last + " leaves no seeds for 2 --runs: the last one is " + last
-                        + "; begin with a smaller one",
+                "--seed " + last + " is too large for 2 consecutive seeds; the largest seed is " + last,
                 "simulate",
                 "OneThirdRule",
                 "--n=3",
@@ -249,8 +249,8 @@ class BadInputTest {
     @Test
     void a_protocol_that_is_unknown() {
         refused(
-                "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or ShortLastVoting?; see earshot list, or name a class of your own"
-                        + " and say with --classpath where it is",
+                "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
+                        + " ShortLastVoting? See earshot list, or name a class of your own and add it to --classpath",
                 "sample",
                 "LastVotin",
                 "--n",
@@ -269,8 +269,8 @@ class BadInputTest {
     @Test
     void a_class_path_where_there_is_nothing() {
         refused(
-                "--classpath names 'nowhere', where there is no folder or jar to read; give folders of class files and jars,"
-                        + " separated by '" + java.io.File.pathSeparator + "'",
+                "--classpath names 'nowhere', which is not a readable folder or jar;"
+                        + " give folders of class files and jars, separated by '" + java.io.File.pathSeparator + "'",
                 "sample",
                 "Rule",
                 "--n",
@@ -318,7 +318,7 @@ class BadInputTest {
     void a_class_that_is_no_protocol_or_cannot_be_loaded() throws IOException {
         Path classes = Javac.compiled(folder, "Rule", "public class Rule {}");
         refused(
-                "Rule is no protocol: a protocol is a concrete subclass of dev.earshot.specs.RoundProcess",
+                "Rule is not a protocol; expected a concrete subclass of dev.earshot.specs.RoundProcess",
                 "sample",
                 "Rule",
                 "--n",
@@ -328,7 +328,8 @@ class BadInputTest {
 
         Javac.compiled(folder, "Angry", "public class Angry { static final int X = 1 / Integer.parseInt(\"0\"); }");
         refused(
-                "the static initialiser of class Angry threw java.lang.ArithmeticException: / by zero at Angry.java:1; mend it, so that the class can be loaded",
+                "the static initialiser of class Angry threw java.lang.ArithmeticException: / by zero at"
+                        + " Angry.java:1; fix it so that the class can be loaded",
                 "sample",
                 "Angry",
                 "--n",

@@ -113,8 +113,9 @@ class CommandLineTest {
         assertThat(ran.exit()).isEqualTo(4);
         assertThat(ran.out()).isEmpty();
         assertThat(ran.err())
-                .startsWith("internal error: earshot replay run.itf.json broke a rule of its own; this is a bug in"
-                        + " Earshot, please report it with what follows\njava.lang.NullPointerException")
+                .startsWith("internal error: earshot replay run.itf.json failed;"
+                        + " this is a bug in Earshot, please report it with the stack trace below\n"
+                        + "java.lang.NullPointerException")
                 .contains("\tat dev.earshot.cli.");
     }
 

@@ -93,7 +93,7 @@ class DeploymentTest {
         Path file = Loopback.write(folder, 2, "protocol = LastVoting\ntls {}");
         Files.writeString(file, Files.readString(file).replaceFirst(" }", ", metrics-port = " + metrics + " }"));
         assertThat(earshot("certificates group.conf").out()).contains("wrote tls/p1.key", "These are for tests.");
-        assertThat(earshot("certificates group.conf").err()).contains("no key or certificate is overwritten");
+        assertThat(earshot("certificates group.conf").err()).contains("keys and certificates are never overwritten");
         Process first = node("p0");
         Process second = node("p1");
         awaitLine(first, "p0 hears of p1");
@@ -278,14 +278,14 @@ class DeploymentTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         jurnal = x | group.conf: 7: unknown key 'jurnal'; did you mean journal?
-        members = [{host = h, port = 1}, {host = h, port = 1}] | h:1 is there twice
+        members = [{host = h, port = 1}, {host = h, port = 1}] | h:1 is used twice
         members = [{host = "h:1", port = 1}] | host is 'h:1'
         members = [{host = h, port = 70000}] | port is '70000'
-        members = [{host = "192.0.2.1", port = 1}] | add a section tls, or say --insecure
+        members = [{host = "192.0.2.1", port = 1}] | add a section tls, or give --insecure
         members = [{host = localhost, port = 1}] | has no process 'p1'
         policy.timeout = soon | timeout is 'soon'
         protocol = FloodMin | policy.synchronous = true
-        journal = group.conf | is no folder to write in
+        journal = group.conf | is not a writable folder
         tls {} | earshot certificates makes it
         tls { | docs/deployment.md shows
         """)

@@ -65,8 +65,8 @@ class EndlessCodeTest {
         assertThat(Golden.hashless(ran.both())).isEqualTo("""
                 RAN 1 instance on Akka   Endless   n=1, inputs 0
                   no claim was checked: no global state was observed
-                  undecided: 1 instance had no decision of every process in time
-                  a process had not come back from its code 5 s after it was told to stop; see whether each loop there has an end
+                  undecided: 1 instance timed out before every process had decided
+                  a process was still running its code 5 s after it was told to stop; check for an endless loop
                   note: Endless has no claims, so nothing was checked
                   classes <hash>
                 RESULT instances=1 decided=0 undecided=1 refuted=0 rounds=0 held=0 untested=0

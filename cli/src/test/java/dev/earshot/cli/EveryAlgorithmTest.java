@@ -92,7 +92,8 @@ class EveryAlgorithmTest {
                     .asString()
                     .startsWith("expected of Yes.agreement");
             assertThatThrownBy(() -> named.except(stubborn, "again")).hasMessageContaining("is named twice");
-            assertThatThrownBy(() -> all.except(String.class, "none")).hasMessageContaining("is no algorithm beside");
+            assertThatThrownBy(() -> all.except(String.class, "none"))
+                    .hasMessageContaining("is not an algorithm in the module of");
             assertThatThrownBy(() -> Algorithms.beside(String.class)).hasMessageStartingWith("there is no algorithm");
         }
     }

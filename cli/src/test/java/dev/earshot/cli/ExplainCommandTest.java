@@ -27,8 +27,7 @@ class ExplainCommandTest {
     void claims_are_named_for_weakening_only() {
         Ran ran = Ran.in(folder, "explain", "FloodMin", "--claim", "agreement");
 
-        assertThat(ran.err())
-                .isEqualTo("error: --claim says what counts for --weaken or --guards; give one of them too\n");
+        assertThat(ran.err()).isEqualTo("error: --claim needs --weaken or --guards\n");
         assertThat(ran.exit()).isEqualTo(3);
     }
 
@@ -36,8 +35,7 @@ class ExplainCommandTest {
     void one_question_is_asked_at_a_time() {
         Ran ran = Ran.in(folder, "explain", "FloodMin", "--guards", "--late");
 
-        assertThat(ran.err())
-                .isEqualTo("error: --weaken, --guards and --late are different questions; ask one at a time\n");
+        assertThat(ran.err()).isEqualTo("error: --weaken, --guards and --late cannot be combined; give one of them\n");
     }
 
     @Test

@@ -137,8 +137,7 @@ class ExploreTest {
 
         assertThat(ran.out())
                 .contains(
-                        "  for ever    all decide after two good rounds: after 0 rounds the next 1 round can come back"
-                                + " for ever, and the goal is in none")
+                        "  for ever    all decide after two good rounds: round 1 can repeat forever without reaching the goal")
                 .endsWith("RESULT ends=0 for_ever=1 undecided=0 protocols=1\n");
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(earshot(
@@ -157,7 +156,7 @@ class ExploreTest {
         assertThat(ran.exit()).isZero();
         assertThat(earshot("explore", "OneThirdRule", "--n", "3", "--again", "uniform", "--inductive")
                         .err())
-                .startsWith("error: --inductive, --needed and --again or --always are different questions");
+                .startsWith("error: give only one of --inductive, --needed and --again or --always");
         assertThat(earshot("explore", "OneThirdRule", "--n", "3", "--again", "uniforn")
                         .err())
                 .startsWith("error: no heard-of predicate is called \"uniforn\"");
@@ -216,7 +215,7 @@ class ExploreTest {
         Ran ran = earshot("explore", "LastVoting", "--n", "2", "--format", "html");
 
         assertThat(ran.out())
-                .contains("The states are more than 300, so they are counted and not drawn.")
+                .contains("There are more than 300 states, so they are counted but not drawn.")
                 .contains("States first reached, by round")
                 .doesNotContain("<script");
         assertThat(ran.exit()).isZero();
@@ -246,9 +245,9 @@ class ExploreTest {
         Ran ran = earshot("explore", "OneThirdRule", "UniformVoting", "--n", "2", "--budget", "time=0ms");
 
         assertThat(ran.out()).isEqualTo("""
-            NOT EXPLORED  OneThirdRule, for the time of the budget was over before; give more, or explore it alone
+            NOT EXPLORED  OneThirdRule: the time budget was already used up; raise it, or explore this protocol alone
 
-            NOT EXPLORED  UniformVoting, for the time of the budget was over before; give more, or explore it alone
+            NOT EXPLORED  UniformVoting: the time budget was already used up; raise it, or explore this protocol alone
 
             RESULT protocols=0
             """);

@@ -120,9 +120,9 @@ class FailingCodeTest {
 
                     assertThat(ran.err().replaceAll("Failing.java:(6|11)\\b", "LOOP"))
                             .as(place)
-                            .isEqualTo("error: the protocol's code has not returned for 1 s, at LOOP; see whether each"
-                                    + " loop and each wait there has an end; if the call takes that long, allow more"
-                                    + " with the JVM option -Dearshot.call.seconds=SECONDS\n");
+                            .isEqualTo("error: the protocol's code has not returned for 1 s, at LOOP;"
+                                    + " check for an endless loop or wait, or raise the limit with the JVM option"
+                                    + " -Dearshot.call.seconds=SECONDS\n");
                     assertThat(ran.exit()).isEqualTo(3);
                 });
     }

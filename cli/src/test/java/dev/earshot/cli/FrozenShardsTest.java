@@ -25,8 +25,8 @@ class FrozenShardsTest {
     private static final Path OF_ANOTHER_BUILD = Repository.root().resolve("cli/src/test/golden/shard-1");
     private static final String MERGE = "merge o --classpath classes.jar";
     private static final String NOTE = "note: the figures are those of the Earshot 0.2.0 that made the shards";
-    private static final String ADVICE = ", so this Earshot or the protocol makes other runs; merge with the Earshot"
-            + " 0.2.0, classes and files that the shards had\n";
+    private static final String ADVICE = ", so Earshot or the protocol has changed;"
+            + " merge with Earshot 0.2.0 and the classes and files that made the shards\n";
     private static final String OTHER_HASH = "a".repeat(64);
 
     @TempDir
@@ -149,8 +149,8 @@ class FrozenShardsTest {
 
         assertAsReleased(study, merged);
         assertThat(merged.err())
-                .matches(NOTE + " with content of \\S+ a{12}, and here is content of \\S+ \\w{12}; all runs that are"
-                        + " not in real time are repeated as a check\n");
+                .matches(NOTE + " with content of \\S+ a{12}, and here is content of \\S+ \\w{12};"
+                        + " all virtual-time runs are repeated as a check\n");
     }
 
     /** The last run is repeated only if the protocol has another hash. */
@@ -175,7 +175,7 @@ class FrozenShardsTest {
 
         Ran merged = ran(folder, MERGE);
 
-        assertThat(merged.err()).endsWith("\nerror: " + which + " other figures here than in " + where + ADVICE);
+        assertThat(merged.err()).endsWith("\nerror: " + which + " different figures here than in " + where + ADVICE);
         assertThat(merged.exit()).isEqualTo(3);
         assertThat(folder.resolve("o/runs.csv")).doesNotExist();
     }
@@ -187,7 +187,7 @@ class FrozenShardsTest {
 
         Ran merged = ran(folder, MERGE);
 
-        assertThat(merged.err()).isEqualTo(NOTE + "; a few runs that are not in real time are repeated as a check\n");
+        assertThat(merged.err()).isEqualTo(NOTE + "; a few virtual-time runs are repeated as a check\n");
         assertThat(merged.out()).contains(" rounds=1101 ");
     }
 
@@ -209,7 +209,7 @@ class FrozenShardsTest {
                 text -> text.replaceFirst("(?m)^(run\t0\t4(\t\\S+){3}\t)78324651", "$1" + "30400000"));
 
         assertThat(ran(folder, MERGE).err())
-                .endsWith("\nerror: run 4 of setting 0 has other figures here than in the shards" + ADVICE);
+                .endsWith("\nerror: run 4 of setting 0 has different figures here than in the shards" + ADVICE);
     }
 
     @Tag("slow")

@@ -191,8 +191,7 @@ class InterruptionTest {
             assertThat(new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8))
                     .as(command)
                     .containsPattern(
-                            "error: code that ran ended the process, at MajorityVote.java:[0-9]+; let it throw an"
-                                    + " exception, so that there is an answer\n");
+                            "error: the code at MajorityVote.java:[0-9]+ exited the JVM; throw an exception instead\n");
             assertThat(process.waitFor()).as(command).isEqualTo(3);
         }
     }

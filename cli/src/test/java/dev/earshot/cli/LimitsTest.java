@@ -108,7 +108,7 @@ class LimitsTest {
                  "vars": ["round", "phase", "ho"], "states": [{"round": 0, "phase": 0, "ho": {"#map": []}}]}
                 """.replace("INPUTS", "0,".repeat(999_999) + "0"));
 
-        refused("replay wide.json", "1000000 processes are too many here");
+        refused("replay wide.json", "1000000 processes are too many:");
     }
 
     @Test

@@ -64,7 +64,7 @@ class LogCommandTest {
         refused("local --port 65534", "--port is 65534; give one from 1 to 65533, or 0 for a free one");
         refused(
                 "members group.conf remov p1",
-                "unknown change 'remov'; did you mean remove?; the changes are add, learner, remove, lead");
+                "unknown change 'remov'; did you mean remove? The changes are add, learner, remove, lead");
         refused("members group.conf add", "add needs a member, as in: add p2");
         assertThat(folder.resolve("journal")).doesNotExist();
     }
@@ -134,7 +134,7 @@ class LogCommandTest {
         assertThat(log("check journal/p1-log").exit()).isEqualTo(1);
         refused(
                 "check group.conf",
-                "group.conf is no backup of a log; name a file that earshot log backup has written");
+                "group.conf is not a backup of a log; name a file that earshot log backup has written");
         assertThat(log("recover group.conf p0").out()).contains("may be missing", "p0-log.old-1");
         Files.move(folder.resolve("journal"), folder.resolve("aside"));
         assertThat(log("restore group.conf saved --format json").out()).contains("\"log-restore\"", "then start p0");
@@ -198,7 +198,8 @@ class LogCommandTest {
         assertThat(ask(rows.get(0), "INCR n")).isEqualTo(":1");
         refused(
                 "local --port 0 --dir data",
-                "another command of earshot is writing to 'data'; wait for it to end, or name another folder with --dir");
+                "another earshot command is writing to 'data';"
+                        + " wait for it to end, or name another folder with --dir");
 
         member(rows.get(0)).destroyForcibly();
         assertThat(ask(rows.get(2), "INCR n")).isEqualTo(":2");

@@ -110,8 +110,8 @@ class LogExperimentTest {
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.out())
-                .isEqualTo(
-                        "REFUTED: a run breaks a claim of Hasty, so no log is begun with it; mend it, or give --allow-refuted\n");
+                .isEqualTo("REFUTED: a run breaks a claim of Hasty, so no log is started with it;"
+                        + " fix it, or give --allow-refuted\n");
         assertThat(refused.err()).contains("agreement", "p1");
         assertThat(hasty.err()).contains("warning: Hasty is refuted");
 
@@ -157,7 +157,7 @@ class LogExperimentTest {
         refused("--runs 10001", "--runs 10001 is too many: the limit is 10000");
         refused(
                 "--seed 9223372036854775807",
-                "--seed 9223372036854775807 leaves no seeds for 10 --runs; begin with a smaller one");
+                "--seed 9223372036854775807 is too large for 10 consecutive seeds; give a smaller one");
         refused("--timeout 1ms", "--timeout must be from 10ms to 60m");
         refused("--duration 0s", "--duration must be from 1ms to 1440m");
         refused(

@@ -121,9 +121,9 @@ class MergeRefusalTest {
     void the_merge_needs_the_protocol_of_the_shards_and_knows_their_format() throws IOException {
         rewriteBoth(text -> text.replaceFirst("(content of \\S+OneThirdRule\t)\\w+", "$1" + "a".repeat(64)));
         assertThat(refusal("merge o"))
-                .matches("'" + FIRST + "' was made with content of \\S+OneThirdRule a{12}, and here is content of"
-                        + " \\S+OneThirdRule [0-9a-f]{12}; merge with the Earshot, classes and files that the shards"
-                        + " had");
+                .matches(
+                        "'" + FIRST + "' was made with content of \\S+OneThirdRule a{12}, and here is content of"
+                                + " \\S+OneThirdRule [0-9a-f]{12}; merge with the release, classes and files that made the shards");
 
         rewriteBoth(text -> text.replace("earshot-shard/3", "earshot-shard/4"));
         assertThat(refusal("merge o"))
@@ -166,7 +166,7 @@ class MergeRefusalTest {
     @Test
     void records_that_do_not_cover_their_shard_are_refused() throws IOException {
         rewrite(folder.resolve(SECOND), text -> text.replace("runs\t2\t2\t", "runs\t3\t2\t"));
-        assertThat(refusal("merge o")).endsWith(" is no record of this shard" + AGAIN);
+        assertThat(refusal("merge o")).endsWith(" is not a record of this shard" + AGAIN);
 
         rewrite(folder.resolve(SECOND), text -> text.replaceFirst("(?m)^runs\t.*\n", ""));
         assertThat(refusal("merge o")).endsWith("it lacks the runs from 2 on" + AGAIN);
@@ -180,7 +180,8 @@ class MergeRefusalTest {
         assertThat(refusal("merge o")).isEqualTo("run 2 failed in '" + SECOND + "', and does not here" + consequence);
 
         rewrite(folder.resolve(FIRST), text -> text.replace("runs\t0\t1\t1\t", "runs\t0\t1\t1\t7"));
-        assertThat(refusal("merge o")).isEqualTo("run 0 has other figures here than in '" + FIRST + "'" + consequence);
+        assertThat(refusal("merge o"))
+                .isEqualTo("run 0 has different figures here than in '" + FIRST + "'" + consequence);
     }
 
     @Test
@@ -197,7 +198,7 @@ class MergeRefusalTest {
         assertThat(folder.resolve("planted.json")).doesNotExist();
 
         rewriteBoth(text -> text.replace("command\tsimulate", "command\tlist"));
-        assertThat(refusal("merge o")).endsWith("'list' is no command that has shards" + AGAIN);
+        assertThat(refusal("merge o")).endsWith("'list' is not a command that makes shards" + AGAIN);
     }
 
     @Test

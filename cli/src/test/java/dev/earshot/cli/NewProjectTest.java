@@ -173,7 +173,7 @@ class NewProjectTest {
     @Test
     void an_unknown_algorithm_is_refused() {
         refused(
-                "--from is 'Paxo', which is not in the catalogue; did you mean Paxos or OneStepPaxos?; see earshot list",
+                "--from is 'Paxo', which is not in the catalogue; did you mean Paxos or OneStepPaxos? See earshot list",
                 "new",
                 "vote",
                 "--from",

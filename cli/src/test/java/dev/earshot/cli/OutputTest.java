@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What cannot be written is no success, wherever it was to go. */
 class OutputTest {
     private static final String UNWRITTEN =
-            "error: not all of the output could be written, so do not rely on what was; the disk may be full, or whoever"
-                    + " reads it has stopped; the exit code is ";
+            "error: the output is incomplete, because the disk is full or the pipe was closed;" + " the exit code is ";
 
     @TempDir
     Path folder;
@@ -137,8 +136,8 @@ class OutputTest {
 
             assertThat(ran.err())
                     .as(command.toString())
-                    .isEqualTo("error: output cannot be written to 'file': a file is where a folder is to be; name"
-                            + " another folder with " + command.get(command.size() - 1) + "\n");
+                    .isEqualTo("error: output cannot be written to 'file': a file is in the way of a folder;"
+                            + " name another folder with " + command.get(command.size() - 1) + "\n");
             assertThat(ran.out()).as(command.toString()).isEmpty();
             assertThat(ran.exit()).as(command.toString()).isEqualTo(3);
         }
@@ -181,7 +180,7 @@ class OutputTest {
                     .start();
 
             assertThat(new String(other.getErrorStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .startsWith("error: another command of earshot is writing to 'out'; ");
+                    .startsWith("error: another earshot command is writing to 'out'; ");
             assertThat(other.waitFor()).isEqualTo(3);
         }
     }
@@ -197,8 +196,9 @@ class OutputTest {
 
                 assertThat(ran.err())
                         .as(command.toString())
-                        .isEqualTo("error: another command of earshot is writing to 'out'; wait for it to end, or name"
-                                + " another folder with " + command.get(command.size() - 1) + "\n");
+                        .isEqualTo("error: another earshot command is writing to 'out';"
+                                + " wait for it to end, or name another folder with " + command.get(command.size() - 1)
+                                + "\n");
                 assertThat(ran.exit()).as(command.toString()).isEqualTo(3);
             }
         }

@@ -43,10 +43,10 @@ class PlatformTest {
         // a slow machine prints progress first
         assertThat(said.replaceAll("(?m)^TwoPhaseCommit: .*\n", ""))
                 .isEqualTo("error: the solver, Z3 4.14.1, cannot be loaded on " + System.getProperty("os.name")
-                        + " riscv64: Unsupported CPU architecture: riscv64; proving takes Linux on amd64 or aarch64 with"
-                        + " glibc 2.34 and libstdc++ with GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer,"
-                        + " macOS on amd64 or aarch64, or Windows on amd64 or x86; exploring, sampling and running"
-                        + " take Java only\n");
+                        + " riscv64: Unsupported CPU architecture: riscv64;"
+                        + " proving needs Linux on amd64 or aarch64 with glibc 2.34 and libstdc++ with"
+                        + " GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer, macOS on amd64 or aarch64, or Windows on"
+                        + " amd64 or x86; exploring, sampling and running need only Java\n");
         assertThat(process.waitFor()).isEqualTo(3);
     }
 

@@ -145,7 +145,8 @@ class RunCommandTest {
         Ran ran = run("LastVoting", "--n", "2", "--inputs", "7,7", "--crash", "p0 + p1", "--instances", "5");
 
         assertThat(ran.out())
-                .contains("  no claim was checked: no global state was observed; of 5 instances no round was seen\n")
+                .contains(
+                        "  no claim was checked: no global state was observed; no round was observed in 5 instances\n")
                 .endsWith("RESULT instances=5 decided=0 undecided=5 refuted=0 rounds=0 held=0 untested=14\n");
         assertThat(ran.exit()).isEqualTo(2);
     }
@@ -197,7 +198,7 @@ class RunCommandTest {
                         "--record",
                         "kept.itf.json"));
 
-        assertThat(ran.err()).contains("nothing was written to 'kept.itf.json': the first instance had no end");
+        assertThat(ran.err()).contains("nothing was written to 'kept.itf.json': the first instance did not finish");
         assertThat(folder.resolve("kept.itf.json")).doesNotExist();
         assertThat(ran.exit()).isEqualTo(2);
     }
@@ -209,8 +210,8 @@ class RunCommandTest {
                 millis -> run("LastVoting", "--n", "3", "--loss", "1", "--limit", millis + "ms"));
 
         assertThat(ran.out())
-                .contains(
-                        "  undecided: 1 instance had no decision of every process in time\n    it ended with p0 in round ")
+                .contains("  undecided: 1 instance timed out before every process had decided\n"
+                        + "    it ended with p0 in round ")
                 .contains("if the faults of --loss 1 end, try a longer --limit\n")
                 .contains("RESULT instances=1 decided=0 undecided=1 refuted=0 rounds=0 ");
         assertThat(ran.exit()).isEqualTo(2);
@@ -274,7 +275,7 @@ class RunCommandTest {
                 .startsWith("REFUTED  MajorityVote.determinism   n=3, 1 round, in a run\n"
                         + "  the code is not a function of its state: after 1 round decision of p")
                 .contains(
-                        "nothing that is shared\n  round  | p0",
+                        "random numbers or shared objects\n  round  | p0",
                         "\n  replay:  ./earshot replay target/earshot/run-MajorityVote-determinism.itf.json --classpath classes\n");
         assertThat(ran.exit()).isEqualTo(1);
 
@@ -299,8 +300,8 @@ class RunCommandTest {
     @Test
     void an_output_that_is_null_is_refuted_wherever_it_runs() throws IOException {
         String classes = puttingOut("decided ? null : java.util.Optional.empty()");
-        String refuted = "MajorityVote.Vote.output of p0 after round 1 threw NullPointerException:"
-                + " output() gives null; an empty Optional is nothing\n";
+        String refuted = "MajorityVote.Vote.output of p0 after round 1 threw NullPointerException: output()"
+                + " returns null; return Optional.empty() for no output\n";
 
         for (String command : List.of("run", "simulate", "sample")) {
             Ran ran = Ran.in(folder, command, "tutorial.MajorityVote", "--n", "1", "--classpath", classes);
@@ -331,10 +332,9 @@ class RunCommandTest {
     @Test
     void a_synchronous_protocol_runs_only_with_an_acknowledgement() {
         refused(
-                "FloodMin is synchronous: it is safe only while synchronous-crash(f) holds in every round, which no network"
-                        + " can promise, and a message that is late can make it decide wrongly; add --synchronous to run it"
-                        + " all the same, or say with spec.enforce how many a process must hear of before it goes on, if it"
-                        + " can wait",
+                "FloodMin is synchronous: it assumes synchronous-crash(f) in every round, so a late"
+                        + " message can make it decide wrongly; add --synchronous to run it anyway, or use"
+                        + " spec.enforce to make it wait for messages",
                 "FloodMin",
                 "--n",
                 "3");
@@ -393,7 +393,7 @@ class RunCommandTest {
 
         // p2 is alone for good, so it learns nothing; the others decide
         assertThat(ran.out())
-                .contains("undecided: 1 instance had no decision of every process in time")
+                .contains("undecided: 1 instance timed out before every process had decided")
                 .contains("RESULT instances=1 decided=0 undecided=1 refuted=0 rounds=0 ");
         assertThat(ran.exit()).isEqualTo(2);
     }
@@ -418,8 +418,8 @@ class RunCommandTest {
         refused("--loss: a probability must be between 0 and 1, but is 1.5", "LastVoting", "--n", "3", "--loss", "1.5");
         refused("--crash: p3 does not exist; the processes are p0 to p2", "LastVoting", "--n", "3", "--crash", "p3");
         refused(
-                "FloodMin is not for this group: it requires 0 <= f < n (n = 2, f = 2); choose another number of processes or"
-                        + " other parameters",
+                "FloodMin cannot run in this group: it requires 0 <= f < n (n = 2, f = 2);"
+                        + " choose another number of processes or other parameters",
                 "FloodMin",
                 "--n",
                 "2",
@@ -449,7 +449,7 @@ class RunCommandTest {
         Ran ran = Ran.in(folder, "simulate", "tutorial.MajorityVote", "--n", "9", "--classpath", classes);
 
         assertThat(ran.err())
-                .isEqualTo(
-                        "error: MajorityVote: the coins of init gave a state that is not as given, \"heads\"; a run cannot choose its coins, so let spec.given speak of inputs only\n");
+                .isEqualTo("error: MajorityVote: the coins of init produced a state that violates the precondition"
+                        + " \"heads\"; let spec.given depend only on inputs\n");
     }
 }

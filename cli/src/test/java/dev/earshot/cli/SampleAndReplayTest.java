@@ -253,7 +253,7 @@ class SampleAndReplayTest {
         refused("empty.itf.json:1:1: the file is empty; expected a JSON object", "empty.itf.json");
         refused("cut.itf.json:2:4: the file ends in the middle of a value; it was cut off", "cut.itf.json");
         refused(
-                "'binary.itf.json' is not a text in UTF-8; name a file that verify, explore, sample or run has written",
+                "'binary.itf.json' is not UTF-8 text; name a file that verify, explore, sample or run has written",
                 "binary.itf.json");
         refused("'folder' is a folder; name a file that verify, explore, sample or run has written", "folder");
         refused(
@@ -267,7 +267,8 @@ class SampleAndReplayTest {
         earshot("sample", "tutorial.MajorityVote", "--n", "3", "--classpath", classes);
 
         refused(
-                "'target/earshot/sample-MajorityVote-agreement.itf.json' is a run of tutorial.MajorityVote, which is not in the catalogue; say with --classpath where it is",
+                "'target/earshot/sample-MajorityVote-agreement.itf.json' is a run of"
+                        + " tutorial.MajorityVote, which is not in the catalogue; add its classes to --classpath",
                 "target/earshot/sample-MajorityVote-agreement.itf.json");
     }
 

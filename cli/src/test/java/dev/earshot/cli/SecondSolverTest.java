@@ -194,9 +194,9 @@ class SecondSolverTest {
 
         assertThat(liar.both())
                 .isEqualTo(
-                        "error: --second-solver '" + folder + "/solver' answers [UNSATISFIABLE, UNSATISFIABLE] where a"
-                                + " solver says unsat and sat; give a command that takes the name of a file in SMT-LIB 2 as its"
-                                + " last argument, such as cvc5 or z3\n");
+                        "error: --second-solver '" + folder
+                                + "/solver' answers [UNSATISFIABLE, UNSATISFIABLE] to two test problems, instead of unsat"
+                                + " and sat; give a command that takes an SMT-LIB 2 file as its last argument, such as cvc5 or z3\n");
         assertThat(liar.exit()).isEqualTo(3);
         assertThat(missing.both()).startsWith("error: --second-solver 'no-such-solver' does not work as a solver: ");
         assertThat(missing.exit()).isEqualTo(3);

@@ -93,8 +93,8 @@ class SequenceCommandsTest {
 
             assertThat(ran.err())
                     .isEqualTo(
-                            "error: ConsensusCommit cannot decide the slots of a log: it is a sequence or has opening rounds,"
-                                    + " and a slot may begin in any phase; take a consensus without them\n");
+                            "error: ConsensusCommit cannot decide the slots of a log: it is a sequence or has"
+                                    + " opening rounds, and a slot may begin in any phase; use a consensus algorithm without them\n");
             assertThat(ran.exit()).isEqualTo(3);
             assertThat(folder.resolve("data")).doesNotExist();
         }

@@ -126,8 +126,8 @@ class SimulateCommandTest {
 
         assertThat(Ran.in(folder, command.split(" ")).out()).contains(" decided=1 ");
         assertThat(Ran.in(folder, (command + " --processes").split(" ")).err())
-                .isEqualTo("error: --suspect-after is for one JVM; leave it out: with --processes, members suspect by"
-                        + " their heartbeats\n");
+                .isEqualTo("error: --suspect-after cannot be used with --processes, where members detect failures"
+                        + " by heartbeats\n");
     }
 
     @Test

@@ -62,7 +62,7 @@ class ThresholdsCommandTest {
                         "spec.constrain(\"2 q > n\", p -> 2 * p.q > p.n());\n",
                         "constraints that stay: \"1 <= q\"\n",
                         "constraints that these replace: \"cautious\"\n",
-                        "if 2 q > n fails by one, a run breaks \"agreement\"   n=2 q=1, 1 round, executed\n",
+                        "if 2 q > n is off by one, a run breaks \"agreement\"   n=2 q=1, 1 round, executed\n",
                         "RESULT condition=proved inequalities=1");
         assertThat(ran.exit()).isZero();
     }

@@ -169,7 +169,7 @@ class ToldResultsTest {
 
         Ran merged = ran(folder, "merge e");
 
-        assertThat(merged.err()).contains("is no record of this shard");
+        assertThat(merged.err()).contains("is not a record of this shard");
         assertThat(merged.exit()).isEqualTo(3);
     }
 

@@ -109,7 +109,7 @@ class TranscriptTest {
     void a_session_that_prints_what_it_says_has_no_fault() throws IOException {
         assertThat(fault(
                         "$ ./earshot completing",
-                        "error: unknown command 'completing'; did you mean completion?; the commands are …",
+                        "error: unknown command 'completing'; did you mean completion? The commands are …",
                         "$ echo $?",
                         "3"))
                 .isEmpty();

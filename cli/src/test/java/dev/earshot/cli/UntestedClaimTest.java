@@ -99,7 +99,7 @@ class UntestedClaimTest {
             SAMPLED 20 rounds in 20 runs   Early   n=2, seed 0, any heard-of sets
               held           agreement
               not looked at  nothing like this (after Second)
-              undecided: a claim about states that did not come up is not known to hold; try a longer --length, or another --n
+              undecided: some claims were never checked, because their states did not occur; try a longer --length, or another --n
               classes <hash>
             RESULT held=1 refuted=0 reached=0 exercised=0 untested=1 rounds=20 runs=20
             """);
@@ -124,7 +124,7 @@ class UntestedClaimTest {
 
         Ran replayed = Ran.in(folder, "replay", "run.itf.json");
         assertThat(replayed.out())
-                .contains("  1 claim held at every start of a round; not checked: \"nothing like this\"\n")
+                .contains("  1 claim held at the start of every round; not checked: \"nothing like this\"\n")
                 .contains("RESULT held=1 refuted=0 ");
         assertThat(List.of(simulated.exit(), ran.at("/exit").intValue(), replayed.exit()))
                 .containsOnly(2);

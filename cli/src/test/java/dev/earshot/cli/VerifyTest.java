@@ -199,8 +199,8 @@ class VerifyTest {
 
         refused("no protocol is given; name one that earshot list prints, or say --all");
         refused(
-                "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or ShortLastVoting?; see earshot list, or name a"
-                        + " class of your own and say with --classpath where it is",
+                "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
+                        + " ShortLastVoting? See earshot list, or name a class of your own and add it to --classpath",
                 "OneThirdRule",
                 "LastVotin");
         refused(
@@ -223,8 +223,8 @@ class VerifyTest {
                 "--solver-seed",
                 "-1");
         refused(
-                "output cannot be written to 'taken': a file is where a folder is to be; name another folder with"
-                        + " --out",
+                "output cannot be written to 'taken': a file is in the way of a folder;"
+                        + " name another folder with --out",
                 "OneThirdRule",
                 "--out",
                 "taken");
@@ -294,7 +294,6 @@ class VerifyTest {
         assertThat(hasty(agreement, early).out()).contains("the line ends too early");
         assertThat(hasty(agreement, early.replace("> 0", "> 1")).exit()).isEqualTo(1);
         assertThat(hasty(agreement, early, "--save-lemmas", "--quick").err())
-                .isEqualTo(
-                        "error: --save-lemmas saves what is inferred for all claims; give it without --quick, --no-infer and --claim\n");
+                .isEqualTo("error: --save-lemmas cannot be combined with --quick, --no-infer or --claim\n");
     }
 }

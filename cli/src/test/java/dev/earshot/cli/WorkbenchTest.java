@@ -140,7 +140,7 @@ class WorkbenchTest {
             assertThat(served.post("edit", "branch=1&at=1&edit=hear&from=1&to=0")
                             .at("/view/sharing")
                             .asText())
-                    .contains("seen", "changed while processes ran");
+                    .contains("seen", "may have changed during the run");
         }
     }
 
@@ -272,7 +272,7 @@ class WorkbenchTest {
 
     @Test
     void bad_options_are_refused_before_anything_is_served() throws IOException {
-        refused("--port 70000 is no port; give one from 1 to 65535, or none", "--port", "70000");
+        refused("--port 70000 is not a port; give one from 1 to 65535, or none", "--port", "70000");
         refused("--n and -P are for a new run; name a PROTOCOL, or leave them out", "run.itf.json", "--n", "3");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             refused(

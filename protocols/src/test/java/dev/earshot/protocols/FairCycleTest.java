@@ -90,7 +90,7 @@ class FairCycleTest {
         ExplorationOptions bounded = ExplorationOptions.of(2).withRounds(4);
 
         assertThatThrownBy(() -> cycle("OneThirdRule", bounded, List.of(), List.of()))
-                .hasMessage("rounds = 4; a cycle goes on for ever, so rounds cannot be bounded");
+                .hasMessage("rounds = 4; a search for cycles takes no bound on rounds");
         assertThat(cycle(
                         "OneThirdRule",
                         ExplorationOptions.of(4)

@@ -151,8 +151,9 @@ public final class LogClient implements AutoCloseable {
 
     private static void check(HostPort address, boolean goesAnywhere) {
         if (!goesAnywhere && !address.isLoopback()) {
-            throw new RefusedException(address + " is not a loopback address, and there is no TLS: anybody could answer"
-                    + " in a member's place; give the builder tls(...), or say insecure()");
+            throw new RefusedException(
+                    address + " is not a loopback address, and there is no TLS: anybody could answer in a member's"
+                            + " place; give the builder tls(...), or call insecure()");
         }
     }
 

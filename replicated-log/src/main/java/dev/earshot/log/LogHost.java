@@ -303,8 +303,9 @@ public final class LogHost implements AutoCloseable {
             HostEventLoop.refuseToWait();
             Path folder = directory != null || isInMemory ? directory : usualFolder.orElse(null);
             if (folder == null && !isInMemory) {
-                throw new RefusedException(name + " has no folder for its logs; give the builder directory(...), or"
-                        + " say inMemory() if the logs may be lost");
+                throw new RefusedException(
+                        name + " has no folder for its logs; give the builder directory(...), or call inMemory() if the"
+                                + " logs may be lost");
             }
             HostSetup setup = setup(founders.size());
             String address = Objects.requireNonNull(founders.get(name));

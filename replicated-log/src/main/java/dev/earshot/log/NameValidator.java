@@ -21,8 +21,9 @@ final class NameValidator {
         if (!MEMBER.matcher(Objects.requireNonNull(name, "the name of a member is null"))
                         .matches()
                 || name.equals(Tls.CLIENT)) {
-            throw new IllegalArgumentException(quoted(name) + " cannot name a member; take up to 63 lower-case letters"
-                    + " and digits, with hyphens or dots between them, and not '" + Tls.CLIENT + "'");
+            throw new IllegalArgumentException(quoted(name)
+                    + " is not a valid member name; use up to 63 lower-case letters and digits, with hyphens"
+                    + " or dots between them, and not '" + Tls.CLIENT + "'");
         }
         return name;
     }
@@ -30,7 +31,7 @@ final class NameValidator {
     static String log(String name) {
         if (!LOG.matcher(Objects.requireNonNull(name, "the name of a log is null"))
                 .matches()) {
-            throw new IllegalArgumentException(quoted(name) + " cannot name a log; take 1 to " + LogLimits.NAME
+            throw new IllegalArgumentException(quoted(name) + " is not a valid log name; use 1 to " + LogLimits.NAME
                     + " ASCII letters, digits and the signs _ . : / -");
         }
         return name;

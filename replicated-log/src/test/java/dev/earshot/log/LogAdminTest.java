@@ -219,7 +219,7 @@ class LogAdminTest {
         assertThatThrownBy(() -> admin("p0").recover("p0", Map.of()))
                 .hasMessageStartingWith("the folder has the logs [a]");
         assertThatThrownBy(() -> admin("p0").recover("p2", Map.of()))
-                .hasMessageContaining("is that of the member 'p0'");
+                .hasMessageContaining("belongs to the member 'p0'");
         assertThatThrownBy(() -> recover("p1"))
                 .hasMessage(
                         snapshot

@@ -264,8 +264,7 @@ class LogClientTest {
         // a client connects only when it is used
         assertThatThrownBy(() -> LogClient.connect(List.of("member.invalid:7400"), "counter"))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage(
-                        "member.invalid:7400 is not a loopback address, and there is no TLS: anybody could answer in"
-                                + " a member's place; give the builder tls(...), or say insecure()");
+                .hasMessage("member.invalid:7400 is not a loopback address, and there is no TLS: anybody could"
+                        + " answer in a member's place; give the builder tls(...), or call insecure()");
     }
 }

@@ -197,8 +197,8 @@ class LogHostTest {
     @Tag("medium")
     @Test
     void a_host_is_refused_without_a_folder_without_tls_and_without_its_address() throws IOException {
-        String noFolder = "p0 has no folder for its logs; give the builder directory(...), or say inMemory() if the"
-                + " logs may be lost";
+        String noFolder = "p0 has no folder for its logs; give the builder directory(...), or call inMemory() if"
+                + " the logs may be lost";
         GroupConfig group = group(1, "journal = none");
         Map<String, String> one =
                 Map.of("p0", "127.0.0.1:" + group.members().get(0).port());
@@ -209,7 +209,7 @@ class LogHostTest {
         // the wildcard address is not literally loopback, and would reach this machine only
         String wildcard = "0.0.0.0:" + group.members().get(0).clientPort();
         String noTls = wildcard + " is not a loopback address, and there is no TLS: anybody could vote and append;"
-                + " give the builder tls(...), or say insecure()";
+                + " give the builder tls(...), or call insecure()";
         assertRefused(() -> builder().inMemory().join(Map.of("p0", wildcard), "p0"), noTls);
         ReplicatedLog<ConcatenatingMachine> log = open(builder().inMemory().join(one, "p0"));
         assertRefused(() -> log.addVoter("p1", wildcard).join(), noTls);
@@ -232,8 +232,9 @@ class LogHostTest {
         builder().notices(notices::add).protocol(restricted).setup(3);
 
         assertThat(notices)
-                .containsExactly("LastVoting is claimed to be safe only given \"nobody has decided\", and a log has"
-                        + " any inputs, so members may disagree; verify it without that condition, as log serve does");
+                .containsExactly(
+                        "LastVoting is claimed to be safe only given \"nobody has decided\", but a log accepts"
+                                + " arbitrary inputs, so members may disagree; verify it without that condition, as log serve does");
     }
 
     private static void assertRefused(ThrowingCallable call, String message) {
@@ -248,7 +249,7 @@ class LogHostTest {
         assertIllegal(() -> builder().snapshotBytes(0), "snapshotBytes is 0; it must be positive");
         assertIllegal(() -> builder().pendingBytes(-1), "pendingBytes is -1; it must be positive");
         assertIllegal(() -> LocalGroup.of(65), "the number of members is 65; it must be from 1 to 64");
-        assertIllegal(() -> builder().join(Map.of("p0", "nowhere"), "p0"), "'nowhere' is no address");
+        assertIllegal(() -> builder().join(Map.of("p0", "nowhere"), "p0"), "'nowhere' is not an address");
         assertIllegal(() -> builder().join(Map.of("a", "[::1]:1", "b", "[::1]:1"), "a"), "it must be its own");
         assertThatThrownBy(() -> builder().protocol(UniformVoting::new))
                 .isInstanceOf(ProtocolException.class)
@@ -260,9 +261,9 @@ class LogHostTest {
 
             assertIllegal(
                     () -> group.open("a\nb", ConcatenatingMachine::new),
-                    "'a?b' cannot name a log; take 1 to 255 ASCII");
+                    "'a?b' is not a valid log name; use 1 to 255 ASCII");
             assertIllegal(() -> group.open("b", () -> shared), "each member needs a state machine of its own");
-            assertIllegal(() -> log.addVoter("client", "local:3").join(), "'client' cannot name a member");
+            assertIllegal(() -> log.addVoter("client", "local:3").join(), "'client' is not a valid member name");
             assertThatThrownBy(() -> log.append(null).join()).hasMessage("the command is null");
         }
     }

@@ -111,16 +111,15 @@ public interface Outbox<M> {
 
         private void begin(int kind) {
             if (to != NOBODY) {
-                throw new IllegalStateException(
-                        "a second send in one round; a process sends at most once to each process:"
-                                + " use sendEach(q -> …) for different messages to different processes");
+                throw new IllegalStateException("a process may send only once to each process in a round;"
+                        + " use sendEach(q -> …) for different messages to different processes");
             }
             to = kind;
         }
 
         private static <T> T checked(T message) {
             if (message == null) {
-                throw new NullPointerException("a null message; send nothing, or a message that says there is nothing");
+                throw new NullPointerException("the message is null; send nothing, or an empty Optional");
             }
             return message;
         }

@@ -45,13 +45,13 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         List<Round<?>> declared = process.rounds();
         if (declared == null || declared.isEmpty()) {
             throw new ProtocolException(
-                    process.getClass().getName() + ".rounds() gives no round; a phase has at least one");
+                    process.getClass().getName() + ".rounds() returns no round; a phase needs at least one");
         }
 
         List<Round<?>> opening = process.openingRounds();
         if (opening == null) {
             throw new ProtocolException(
-                    process.getClass().getName() + ".openingRounds() gives null; give an empty list for none");
+                    process.getClass().getName() + ".openingRounds() returns null; return an empty list for none");
         }
         this.rounds = (Round<Object>[]) new Round<?>[opening.size() + declared.size()];
         for (int i = 0; i < rounds.length; i++) {
@@ -70,8 +70,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException(id + " in a group of " + n + "; n >= 1 and processes are p0..p(n-1)");
         }
         if (n > Limits.PROCESSES) {
-            throw new IllegalArgumentException("a group of " + n + " processes; there are at most " + Limits.PROCESSES
-                    + ", so that small multiples of n are computed without overflow: take several smaller groups");
+            throw new IllegalArgumentException("a group of " + n + " processes is too large; the limit is "
+                    + Limits.PROCESSES + ", to rule out integer overflow");
         }
         // the rounds of a phase are the same for every group and process, so they are asked for before either is known
         ProcessHost<P> host = new ProcessHost<>(process);
@@ -233,9 +233,9 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
 
     /** Proofs cover only rounds below the limit; beyond it, arithmetic on round numbers may overflow. */
     private ProtocolException beyondLimit(int round) {
-        return new ProtocolException(process.getClass().getName() + " would begin round " + round
-                + "; the numbers of rounds are below " + Limits.ROUNDS
-                + ", so that small multiples of them are computed without overflow: start another instance");
+        return new ProtocolException(
+                process.getClass().getName() + " would begin round " + round + "; round numbers must stay below "
+                        + Limits.ROUNDS + ", to rule out integer overflow: start another instance");
     }
 
     /** Sets the round number, for copies of a process; the caller sets the state. */
@@ -260,8 +260,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
      * @throws NullPointerException if it gives null
      */
     public Optional<?> output() {
-        Optional<?> output =
-                Objects.requireNonNull(process.output(), "output() gives null; an empty Optional is nothing");
+        Optional<?> output = Objects.requireNonNull(
+                process.output(), "output() returns null; return Optional.empty() for no output");
         return boundary == null ? output : (Optional<?>) boundary.copy(output, process);
     }
 

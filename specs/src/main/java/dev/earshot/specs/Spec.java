@@ -114,7 +114,7 @@ public final class Spec<P> {
         for (Class<?> round : rounds) {
             if (!phase.contains(round)) {
                 throw new ProtocolException("\"" + name + "\" is assumed in " + round.getName()
-                        + ", which is no round of this algorithm; its rounds are "
+                        + ", which is not a round of this algorithm; its rounds are "
                         + phase.stream().map(Class::getSimpleName).toList());
             }
         }
@@ -367,7 +367,7 @@ public final class Spec<P> {
     private String unique(String name) {
         if (TAKEN.contains(name)) {
             throw new ProtocolException("the name \"" + name + "\" at " + ProtocolException.place(caller())
-                    + " is what reports call something that is asked of every algorithm; choose another one");
+                    + " is reserved for a built-in check; choose another one");
         }
         if (!names.add(name)) {
             throw new ProtocolException(

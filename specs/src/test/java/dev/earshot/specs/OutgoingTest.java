@@ -80,16 +80,15 @@ class OutgoingTest {
         out.broadcast(1);
         assertThatThrownBy(() -> out.send(Pid.of(0), 2))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage(
-                        "a second send in one round; a process sends at most once to each process: use sendEach(q -> …) for"
-                                + " different messages to different processes");
+                .hasMessage("a process may send only once to each process in a round;"
+                        + " use sendEach(q -> …) for different messages to different processes");
         assertThatThrownBy(() -> out.broadcast(2)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> out.sendEach(q -> 2)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void a_null_message_is_refused() {
-        String message = "a null message; send nothing, or a message that says there is nothing";
+        String message = "the message is null; send nothing, or an empty Optional";
         assertThatThrownBy(() -> out.broadcast(null))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessage(message);

@@ -140,15 +140,13 @@ class ProcessHostTest {
         assertThatThrownBy(() -> host.update(new Incoming<>(3).mailbox()))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(
-                        "dev.earshot.specs.toy.ToyBenOr would begin round 1073741825; the numbers of rounds are below"
-                                + " 1073741824, so that small multiples of them are computed without overflow: start another"
-                                + " instance");
+                        "dev.earshot.specs.toy.ToyBenOr would begin round 1073741825;"
+                                + " round numbers must stay below 1073741824, to rule out integer overflow: start another instance");
         assertThatThrownBy(() -> ProcessHost.bind(
                         new ToyBenOr(), Limits.PROCESSES + 1, Pid.of(0), Coordinators.rotating(3), Coins.none()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "a group of 16777217 processes; there are at most 16777216, so that small multiples of n are"
-                                + " computed without overflow: take several smaller groups");
+                        "a group of 16777217 processes is too large; the limit is 16777216, to rule out integer overflow");
     }
 
     @Test
@@ -244,7 +242,8 @@ class ProcessHostTest {
     void a_phase_has_a_round_and_may_repeat_it() {
         assertThatThrownBy(() -> bound(new Odd(List.of())))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("dev.earshot.specs.ProcessHostTest$Odd.rounds() gives no round; a phase has at least one");
+                .hasMessage(
+                        "dev.earshot.specs.ProcessHostTest$Odd.rounds() returns no round; a phase needs at least one");
         assertThat(bound(new Odd(List.of(new Idle(), new Idle()))).roundsPerPhase())
                 .isEqualTo(2);
     }

@@ -96,9 +96,8 @@ class SpecTest {
     void what_is_asked_of_every_algorithm_lends_its_name_to_no_claim() {
         assertThatThrownBy(() -> spec.property("definedness", g -> true))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageMatching(
-                        "the name \"definedness\" at SpecTest\\.java:\\d+ is what reports call something that is"
-                                + " asked of every algorithm; choose another one");
+                .hasMessageMatching("the name \"definedness\" at SpecTest\\.java:\\d+ is reserved for a built-in check;"
+                        + " choose another one");
     }
 
     @Test

@@ -18,8 +18,9 @@ public final class Disagreement extends AssertionError {
      */
     Disagreement(Protocol<?> protocol, String claim, Trace trace) {
         super("\"" + claim + "\" of " + protocol.name() + " is proved for all n, but a run of the code among "
-                + trace.schedule().n() + " processes, executed in lock-step, breaks it; one of the two is wrong, so"
-                + " neither is to be relied on; please report it with the run\n" + trace.table());
+                + trace.schedule().n() + " processes, executed in lock-step, breaks it;"
+                + " this is a bug in Earshot, so rely on neither result; please report it with the run\n"
+                + trace.table());
         this.protocol = protocol;
         this.claim = claim;
         this.trace = trace;

@@ -310,13 +310,13 @@ class OutputTest {
 
     @Test
     void what_is_called_any_number_of_times_may_change_nothing() {
-        String rule = "; it is called any number of times, so it changes nothing";
+        String rule = "; it may be called any number of times, so it must have no side effects";
 
         assertThat(refusal(Counting::new)).isEqualTo("output() writes field x" + rule);
         assertThat(refusal(CountingForAll::new)).isEqualTo("output() writes field asked" + rule);
         assertThat(refusal(CountingElsewhere::new))
-                .isEqualTo("output() calls AtomicInteger.incrementAndGet, which is not known to change nothing; look at"
-                        + " the state and at what was received only");
+                .isEqualTo("output() calls AtomicInteger.incrementAndGet, which may have side effects;"
+                        + " read only the state and the received messages");
         assertThat(refusal(Tossing::new))
                 .isEqualTo("output() tosses a coin" + rule + ": toss it in update and keep the outcome");
         assertThat(refusal(Impatient::new)).isEqualTo("enough() of round Only writes field asked" + rule);

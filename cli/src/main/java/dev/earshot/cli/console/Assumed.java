@@ -28,11 +28,10 @@ public final class Assumed {
      */
     public static void acknowledge(Protocol<?> algorithm, boolean synchronous) {
         if (algorithm.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS && !synchronous) {
-            throw new InputException(algorithm.name() + " is synchronous: it is safe only while "
-                    + String.join(" and ", names(algorithm))
-                    + " holds in every round, which no network can promise, and a message that is late can make it decide"
-                    + " wrongly; add --synchronous to run it all the same, or say with spec.enforce how many a process must"
-                    + " hear of before it goes on, if it can wait");
+            throw new InputException(
+                    algorithm.name() + " is synchronous: it assumes " + String.join(" and ", names(algorithm))
+                            + " in every round, so a late message can make it decide wrongly;"
+                            + " add --synchronous to run it anyway, or use spec.enforce to make it wait for messages");
         }
     }
 
@@ -44,9 +43,8 @@ public final class Assumed {
     public static void requireLiars(Protocol<?> algorithm, List<String> adversaries) {
         if (algorithm.isAltered() && adversaries.stream().noneMatch(it -> it.startsWith("liars"))) {
             throw new InputException(
-                    algorithm.name() + " assumes how messages are altered on their way, and here all arrive as"
-                            + " they were sent, so that a run would say nothing of what the algorithm is made for; try it"
-                            + " with altered messages: an adversary (in a run --adversary 'liars(p0)'), earshot sample, earshot explore");
+                    algorithm.name() + " is designed for altered messages, but none would be altered here;"
+                            + " add an adversary, such as --adversary 'liars(p0)', or use earshot sample or earshot explore");
         }
     }
 

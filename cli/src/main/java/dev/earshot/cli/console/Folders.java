@@ -51,7 +51,7 @@ public final class Folders implements AutoCloseable {
                 FileChannel channel = open(place.resolve(FILE));
                 if (!isAlone(channel)) {
                     channel.close();
-                    throw new InputException("another command of earshot is writing to '" + folder
+                    throw new InputException("another earshot command is writing to '" + folder
                             + "'; wait for it to end, or name another folder with " + option);
                 }
                 held = signed(place.resolve(FILE), channel, sign.getBytes(StandardCharsets.US_ASCII));

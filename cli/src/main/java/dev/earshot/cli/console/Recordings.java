@@ -39,7 +39,8 @@ public final class Recordings {
                 .filter(other -> Files.isRegularFile(console.resolve(other)))
                 .max(Comparator.comparingLong(
                         other -> console.resolve(other).toFile().lastModified()));
-        kept.ifPresent(other -> console.err().println("note: there is no '" + file + "'; '" + other + "' is taken"));
+        kept.ifPresent(
+                other -> console.err().println("note: there is no '" + file + "'; using '" + other + "' instead"));
         return kept.orElse(file);
     }
 
@@ -59,9 +60,7 @@ public final class Recordings {
             return ItfFile.read(file.toString(), place);
         } catch (CharacterCodingException e) {
             throw new InputException(
-                    "'" + file
-                            + "' is not a text in UTF-8; name a file that verify, explore, sample or run has written",
-                    e);
+                    "'" + file + "' is not UTF-8 text; name a file that verify, explore, sample or run has written", e);
         } catch (IOException e) {
             throw new InputException(
                     "'" + file + "' cannot be read: " + why(e)
@@ -92,7 +91,8 @@ public final class Recordings {
             }
             Files.writeString(place, text);
         } catch (IOException e) {
-            throw new InputException("the run cannot be kept in '" + file + "': " + why(e) + "; name another place", e);
+            throw new InputException(
+                    "the run cannot be saved to '" + file + "': " + why(e) + "; name another place", e);
         }
     }
 
@@ -117,6 +117,6 @@ public final class Recordings {
         if (e instanceof FileSystemException failed && failed.getReason() != null) {
             return failed.getReason().toLowerCase(Locale.ROOT);
         }
-        return e instanceof FileAlreadyExistsException ? "a file is where a folder is to be" : e.toString();
+        return e instanceof FileAlreadyExistsException ? "a file is in the way of a folder" : e.toString();
     }
 }

@@ -135,7 +135,7 @@ public final class Watchdog {
                 .reduce((outer, inner) -> inner)
                 .orElseThrow();
         return "the protocol's code has not returned for " + seconds + " s, at " + ProtocolException.place(innermost)
-                + "; see whether each loop and each wait there has an end; if the call takes that long, allow more with"
-                + " the JVM option -D" + PROPERTY + "=SECONDS";
+                + "; check for an endless loop or wait, or raise the limit with the JVM option -D" + PROPERTY
+                + "=SECONDS";
     }
 }

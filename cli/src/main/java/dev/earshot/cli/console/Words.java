@@ -30,7 +30,7 @@ public final class Words {
      * @param thing what a run is called
      */
     public static String held(Looked at, String thing) {
-        String unseen = at.unseen() == 0 ? "" : "; of " + count(at.unseen(), thing) + " no round was seen";
+        String unseen = at.unseen() == 0 ? "" : "; no round was observed in " + count(at.unseen(), thing);
         if (at.cuts() == 0) {
             return "no claim was checked: no global state was observed" + unseen;
         }

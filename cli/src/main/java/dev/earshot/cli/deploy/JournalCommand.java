@@ -74,8 +74,8 @@ public final class JournalCommand extends Question {
                     file, console.resolve(file), new JournalClassFinder(classes, protocol, values), all);
             if (view.lacksBeginning() && !file.endsWith(FILE)) {
                 throw new InputException(
-                        "'" + file + "' does not begin as a journal does; name the folder that the"
-                                + " key journal of the group file gives, which is by default the folder journal beside that file");
+                        "'" + file
+                                + "' is not a journal; name the group's journal folder, by default 'journal' beside the group file");
             }
             text.add(view.text());
             data.add(view.data());
@@ -105,8 +105,8 @@ public final class JournalCommand extends Question {
     /** The journals at this place, at least one, with paths that begin as the user's. */
     private List<Path> files(Path found) {
         if (Files.notExists(found)) {
-            throw new InputException("'" + place + "' does not exist; name the folder that the key journal of the"
-                    + " group file gives, which is by default the folder journal beside that file");
+            throw new InputException("'" + place
+                    + "' does not exist; name the group's journal folder, by default 'journal' beside the group file");
         }
         if (!Files.isDirectory(found)) {
             return List.of(place);

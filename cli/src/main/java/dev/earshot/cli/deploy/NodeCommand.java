@@ -51,9 +51,9 @@ public final class NodeCommand implements Command {
         Protocol<?> algorithm = file.protocol(console, group, protocol);
         if (algorithm.spec().synchrony() == dev.earshot.specs.Spec.Synchrony.SYNCHRONOUS
                 && !group.policy().synchronousAcknowledged()) {
-            throw new InputException(
-                    algorithm.name()
-                            + " is synchronous: a late message, or a process that comes back, can make it decide wrongly; put policy.synchronous = true into the file to run it all the same");
+            throw new InputException(algorithm.name()
+                    + " is synchronous: a late message, or a process that comes back, can make it decide"
+                    + " wrongly; put policy.synchronous = true into the file to run it anyway");
         }
         Member<?, ?> member = Member.ofAny(algorithm)
                 .insecure(file.insecure.allowed)

@@ -380,8 +380,7 @@ final class CompareCommand extends Question {
         public Key convert(String text) {
             return Key.of(text)
                     .orElseThrow(() -> new TypeConversionException("'" + text + "' is not a key"
-                            + Nearest.question(text, Key.words()) + "; the keys are "
-                            + new ArrayList<>(Key.words())));
+                            + Nearest.question(text, Key.words(), "the keys are " + new ArrayList<>(Key.words()))));
         }
     }
 

@@ -129,7 +129,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         return cold == 0
                 ? ""
                 : "  note: " + Words.count((int) cold, "run")
-                        + " on Akka came before code was loaded and compiled; see the" + " column cold of runs.csv\n";
+                        + " on Akka ran before the JVM was warm; see the column cold of runs.csv\n";
     }
 
     private String undecidedNote() {

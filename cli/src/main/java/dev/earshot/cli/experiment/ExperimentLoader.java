@@ -39,8 +39,9 @@ final class ExperimentLoader {
         if (file != null) {
             entries.addAll(ExperimentFile.read(console.resolve(file), file.toString()));
         } else if (settings.isEmpty()) {
-            throw new InputException("no experiment is given; name a file, or say --set protocol=LastVoting and what"
-                    + " else is to be set; see earshot experiment --help");
+            throw new InputException(
+                    "no experiment is given; name a file, or give settings such as --set protocol=LastVoting;"
+                            + " see earshot experiment --help");
         }
         settings.forEach(setting -> entries.add(entry(setting)));
         return entries;

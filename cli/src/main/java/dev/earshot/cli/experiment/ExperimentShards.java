@@ -155,7 +155,7 @@ final class ExperimentShards {
         List<Run> runs = sharded.merge(stored);
         sharded.firstChanged(checked(runs, provenance), threads, progress).ifPresent(run -> {
             throw shards.changed("run " + run.repetition() + " of setting " + run.setting()
-                    + " has other figures here than in the shards");
+                    + " has different figures here than in the shards");
         });
         // under the hashes of the shards, so that other code does not continue the folder unchecked
         sharded.write(runs, folder, machine, shards.study().code(), origins(shards));

@@ -45,7 +45,7 @@ final class ExplorationTests {
 
     /** The tests of a protocol that the search did not come to. */
     static TestSuite missed(Protocol<?> protocol) {
-        String why = protocol.name() + " was not explored, as the search was interrupted before";
+        String why = protocol.name() + " was not explored, because the search was interrupted";
         return suite(protocol, Duration.ZERO, Map.of(), List.of(undecided("it is explored", "undecided", why, why)));
     }
 }

@@ -122,7 +122,7 @@ final class Explorations {
         for (Protocol<?> protocol :
                 isOver() ? protocols.subList(found.size(), protocols.size()) : List.<Protocol<?>>of()) {
             text.append("NOT EXPLORED  " + protocol.name()
-                    + ", for the time of the budget was over before; give more, or explore it alone\n\n");
+                    + ": the time budget was already used up; raise it, or explore this protocol alone\n\n");
         }
         Map<String, Object> summary = new LinkedHashMap<>(figures);
         summary.put("protocols", found.size());

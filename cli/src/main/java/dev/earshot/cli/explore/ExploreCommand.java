@@ -216,9 +216,8 @@ public final class ExploreCommand implements Command {
     private List<Protocol<?>> protocols(Console console) {
         boolean forEver = !again.isEmpty() || !always.isEmpty();
         if (inductive && (forEver || needed) || forEver && (needed || rounds != null)) {
-            throw new InputException(
-                    "--inductive, --needed and --again or --always are different questions, and the last one is"
-                            + " about all rounds; ask one at a time");
+            throw new InputException("give only one of --inductive, --needed and --again or --always;"
+                    + " --again and --always take no --rounds");
         }
         Set<String> chosen = Protocols.chosen(names, all, classPath);
         ClassPath path = classPath.get(console);
@@ -230,8 +229,9 @@ public final class ExploreCommand implements Command {
             Protocols.warnOfHashOrder(protocol, console);
             if (!protocol.inputs().isKnown()) {
                 throw new InputException("inputs of " + protocol.name() + " are of "
-                        + protocol.inputs().type() + ", which cannot be made up; exploring takes integers, booleans,"
-                        + " strings, enums, a type parameter, and records and options of these");
+                        + protocol.inputs().type()
+                        + ", which cannot be generated; explore supports integers, booleans, strings, enums, a"
+                        + " type parameter, and records and options of these");
             }
             requireKnown(protocol);
             protocols.add(protocol);

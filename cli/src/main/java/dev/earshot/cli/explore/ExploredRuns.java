@@ -129,8 +129,8 @@ record ExploredRuns(
         int n = each.counterexample().trace().schedule().n();
         String smaller = n == options.n()
                 ? ""
-                : "  it is false among " + options.n()
-                        + " too; this run has the fewest processes with which one was found\n";
+                : "  it also fails with n=" + options.n()
+                        + "; this is the smallest group in which it was found to fail\n";
         return new Refutation<>(protocol, each.counterexample().trace(), false)
                         .text(tableWidth)
                         .replaceFirst(", executed", " (shortest), executed")

@@ -60,7 +60,7 @@ record ExploredRunsAsTests(
 
     private String why() {
         return undecided.isEmpty()
-                ? "the search ended where a claim is false, before it could tell of this one"
+                ? "the search stopped at a violation of another claim"
                 : String.join("\n", undecided);
     }
 

@@ -55,8 +55,11 @@ record FairRuns(
 
         private String more() {
             if (found instanceof FairCycle.Found cycle) {
-                return "after " + Words.count(cycle.start(), "round") + " the next "
-                        + Words.count(cycle.length(), "round") + " can come back for ever, and the goal is in none";
+                int first = cycle.start() + 1;
+                String rounds = cycle.length() == 1
+                        ? "round " + first
+                        : "rounds " + first + " to " + (cycle.start() + cycle.length());
+                return rounds + " can repeat forever without reaching the goal";
             }
             if (found instanceof FairCycle.None none) {
                 return String.format(

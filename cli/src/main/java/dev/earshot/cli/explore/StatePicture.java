@@ -29,7 +29,7 @@ record StatePicture(Optional<StateGraph> graph, List<String> rounds) {
     /** Adds it to a page, with the run that breaks the first claim that is broken. */
     void show(Page page, Exploration exploration) {
         if (graph.isEmpty()) {
-            page.paragraph("The states are more than " + MOST + ", so they are counted and not drawn.");
+            page.paragraph("There are more than " + MOST + " states, so they are counted but not drawn.");
             return;
         }
         StateGraph states = graph.get();

@@ -64,8 +64,8 @@ final class MembersCommand extends LogClientCommand {
 
     private CompletableFuture<Void> change(GroupConfig group, LogClient client, String change) {
         if (!CHANGES.contains(change)) {
-            throw new InputException("unknown change '" + change + "'" + Nearest.question(change, CHANGES)
-                    + "; the changes are " + String.join(", ", CHANGES));
+            throw new InputException("unknown change '" + change + "'"
+                    + Nearest.question(change, CHANGES, "the changes are " + String.join(", ", CHANGES)));
         }
         if (member == null) {
             throw new InputException(change + " needs a member, as in: " + change + " p" + (group.n() - 1));

@@ -34,8 +34,9 @@ abstract class NewGroupCommand extends Question {
         GroupConfig group = file.read(console);
         leader(group).ifPresent(leader -> {
             throw new InputException(
-                    "the group still works under " + leader
-                            + ", and a new one would end it and lose writes; a member with a new folder joins it by itself; to replace the group all the same, stop all members first");
+                    "the group still works under " + leader + ", and a new one would end it and lose writes;"
+                            + " a member with a new folder joins it by itself;"
+                            + " to replace the group anyway, stop all members first");
         });
         LogHost.Builder builder = LogHost.builder();
         group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group, name)));

@@ -59,12 +59,12 @@ public final class ClassPath {
                 Path place = console.resolve(Path.of(entry));
                 if (entry.isEmpty() || !Files.isReadable(place)) {
                     throw new InputException("--classpath names '" + entry
-                            + "', where there is no folder or jar to read; give folders of class files and jars, separated by '"
+                            + "', which is not a readable folder or jar; give folders of class files and jars, separated by '"
                             + File.pathSeparator + "'");
                 }
                 places.putIfAbsent(place, entry);
             } catch (InvalidPathException e) {
-                throw new InputException("--classpath names '" + entry + "', which cannot be a path", e);
+                throw new InputException("--classpath names '" + entry + "', which is not a valid path", e);
             }
         }
         return new ClassPath(text, places);
@@ -110,15 +110,15 @@ public final class ClassPath {
         } catch (ExceptionInInitializerError e) {
             throw new InputException(
                     "the static initialiser of class " + name + " threw " + e.getCause() + where(e.getCause())
-                            + "; mend it, so that the class can be loaded",
+                            + "; fix it so that the class can be loaded",
                     e);
         } catch (LinkageError e) {
             throw new InputException(
                     LinkageErrorAdvice.explain("class " + name, e)
                             .orElse("class " + name + " cannot be loaded: " + e
-                                    + "; name it as it is compiled, for Java "
+                                    + "; check its name, compile it for Java "
                                     + Runtime.version().feature()
-                                    + " or older, with all it uses on --classpath"),
+                                    + " or older, and put its dependencies on --classpath"),
                     e);
         }
     }

@@ -70,7 +70,7 @@ public final class InputTexts {
     private static List<Object> defaults(Protocol<?> protocol, int n) {
         if (!protocol.inputs().isKnown()) {
             throw new InputException("inputs of type "
-                    + protocol.inputs().type().getName() + " cannot be made up; start such an algorithm from Java");
+                    + protocol.inputs().type().getName() + " cannot be generated; start such an algorithm from Java");
         }
         return protocol.someInputs(n);
     }

@@ -34,9 +34,9 @@ public final class OptionValues {
             if (n > Limits.PROCESSES || needed > heap) {
                 throw new TypeConversionException(String.format(
                         Locale.ROOT,
-                        "%d processes are too many here: a place for each message of a round, from each of them to each, takes"
-                                + " %.1f GB at least, and the heap of Java has %.1f GB; take fewer, or a larger heap by"
-                                + " EARSHOT_JAVA_OPTS=-Xmx… (up to %d processes)",
+                        "%d processes are too many: the messages of one round need at least %.1f GB, and the"
+                                + " heap has %.1f GB; use fewer, or raise the heap with EARSHOT_JAVA_OPTS=-Xmx… (up to %d"
+                                + " processes)",
                         n,
                         needed / (1 << 30),
                         (double) heap / (1 << 30),

@@ -51,7 +51,7 @@ public final class ParameterOption {
                     .map(each -> each.getKey() + "=" + each.getValue())
                     .collect(Collectors.joining(", "));
             String broken = protocol.brokenConstraint(SOME_N).orElseThrow();
-            throw new InputException(type.getSimpleName() + " is for no group that was tried with " + texts
+            throw new InputException(type.getSimpleName() + " allows no group size that was tried with " + texts
                     + ": it requires " + broken + "; give other values with -P, or none");
         }
         return values;

@@ -60,12 +60,14 @@ public final class Protocols {
                 .or(() -> Catalog.find(name)
                         .flatMap(entry -> path.find(entry.type().getName())))
                 .orElseThrow(() -> new InputException("unknown protocol '" + name + "'"
-                        + Nearest.question(name, Catalog.names())
-                        + (path.toString().isEmpty()
-                                ? "; see " + earshot()
-                                        + " list, or name a class of your own and say with --classpath where it is"
-                                : "; there is no such class on --classpath " + path
-                                        + " either; give its full name, as in dev.you.Algorithm")));
+                        + Nearest.question(
+                                name,
+                                Catalog.names(),
+                                path.toString().isEmpty()
+                                        ? "see " + earshot()
+                                                + " list, or name a class of your own and add it to --classpath"
+                                        : "there is no such class on --classpath " + path
+                                                + " either; give its full name, as in dev.you.Algorithm")));
     }
 
     private static String earshot() {
@@ -106,7 +108,7 @@ public final class Protocols {
     public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters, int n) {
         Protocol<?> protocol = make(type, parameters);
         protocol.brokenConstraint(n).ifPresent(broken -> {
-            throw new InputException(protocol.name() + " is not for this group: it requires " + broken
+            throw new InputException(protocol.name() + " cannot run in this group: it requires " + broken
                     + "; choose another number of processes or other parameters");
         });
         return protocol;

@@ -36,8 +36,10 @@ public final class Stated {
         for (String name : wanted) {
             if (!known.contains(name)) {
                 throw new InputException(option + ": " + protocol.name() + " has no " + what + " \"" + name + "\""
-                        + Nearest.question(name, known)
-                        + (known.isEmpty() ? "; it has none" : "; it has \"" + String.join("\", \"", known) + "\""));
+                        + Nearest.question(
+                                name,
+                                known,
+                                known.isEmpty() ? "it has none" : "it has \"" + String.join("\", \"", known) + "\""));
             }
         }
     }

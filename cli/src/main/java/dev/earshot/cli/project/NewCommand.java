@@ -132,8 +132,12 @@ public final class NewCommand implements Command {
         }
         Entry entry = Catalog.find(Objects.requireNonNullElse(from, AkkaProjectFiles.ALGORITHM))
                 .orElseThrow(() -> new InputException("--from is '" + from + "', which is not in the catalogue"
-                        + Nearest.question(from, Catalog.names()) + "; see "
-                        + ShellWords.quoted(LauncherScript.command().orElse("earshot")) + " list"));
+                        + Nearest.question(
+                                from,
+                                Catalog.names(),
+                                "see "
+                                        + ShellWords.quoted(
+                                                LauncherScript.command().orElse("earshot")) + " list")));
         return StarterAlgorithm.of(
                 entry,
                 new AlgorithmClassName(packageName, Objects.requireNonNullElse(className, "My" + entry.name())),

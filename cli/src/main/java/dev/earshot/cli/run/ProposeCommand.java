@@ -130,7 +130,7 @@ public final class ProposeCommand extends Question {
                             () -> isInterrupted() || results.different != null)
                     .run(tally, console);
             results.over = true;
-            tally.unwatched("a client watches no claims; " + results.summary());
+            tally.unwatched("a client checks no claims; " + results.summary());
             RunAnswer<?> ran = new RunAnswer<>(
                     algorithm,
                     values,
@@ -224,7 +224,7 @@ public final class ProposeCommand extends Question {
 
         String summary() {
             return (compared.get() == 0
-                            ? "it has compared no results"
+                            ? "it compared no results"
                             : "several members told the same result in " + Words.count(compared.get(), "instance"))
                     + silent.entrySet().stream()
                             .map(it -> "; p" + it.getKey() + " told no result in "

@@ -101,7 +101,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         text.append(refutation()
                 .map(it -> it.textOfReplay(isOnAkka() ? "executed on Akka" : "executed", table))
                 .orElseGet(() -> unrefuted(table)));
-        onAkka.ifPresent(it -> text.append("  is not the run of lock-step shown here: ")
+        onAkka.ifPresent(it -> text.append("  the run on Akka differs from the lock-step run shown here: ")
                 .append(it)
                 .append('\n'));
         fromRecord.ifPresent(it ->
@@ -135,7 +135,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     }
 
     private String unrefuted(String table) {
-        String held = "  " + Words.count(Words.held(held()), "claim") + " held at every start of a round"
+        String held = "  " + Words.count(Words.held(held()), "claim") + " held at the start of every round"
                 + Words.notLookedAt(held()) + "\n";
         return "REPLAYED " + Words.count(rounds(), "round") + (isOnAkka() ? " on Akka" : "") + "   " + protocol.name()
                 + Words.parameters(protocol) + "   n=" + trace.schedule().n() + "\n" + (onAkka.isPresent() ? "" : held)

@@ -89,10 +89,10 @@ public final class ReplayCommand extends Question {
         }
         ClassPath path = classPath.get(console);
         Class<?> type = path.find(recorded.protocol())
-                .orElseThrow(() -> new InputException("'" + file + "' is a run of " + recorded.protocol()
-                        + ", which is not in the catalogue"
-                        + (path.toString().isEmpty() ? "" : " and not on --classpath " + path)
-                        + "; say with --classpath where it is"));
+                .orElseThrow(() -> new InputException(
+                        "'" + file + "' is a run of " + recorded.protocol() + ", which is not in the catalogue"
+                                + (path.toString().isEmpty() ? "" : " and not on --classpath " + path)
+                                + "; add its classes to --classpath"));
         Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());
         Protocols.noteOverridden(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);

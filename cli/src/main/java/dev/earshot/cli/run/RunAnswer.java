@@ -77,12 +77,12 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
             text.append("  undecided: " + Words.count(begun - tally.decided(), "instance")
                     + (tally.unwatched().isPresent()
                             ? " had no result; earshot status shows whether members are down or still at work\n"
-                            : " had no decision of every process in time\n"));
+                            : " timed out before every process had decided\n"));
             why.forEach(line -> text.append("    ").append(line).append('\n'));
         }
         if (tally.isStuck()) {
-            text.append("  a process had not come back from its code " + RunCommand.PATIENCE.toSeconds()
-                    + " s after it was told to stop; see whether each loop there has an end\n");
+            text.append("  a process was still running its code " + RunCommand.PATIENCE.toSeconds()
+                    + " s after it was told to stop; check for an endless loop\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
         return accounted(new Answer(

@@ -105,7 +105,7 @@ public final class RunCommand extends Question {
         }
         if (processes && !spec.findOption("--suspect-after").stringValues().isEmpty()) {
             throw new InputException(
-                    "--suspect-after is for one JVM; leave it out: with --processes, members suspect by their heartbeats");
+                    "--suspect-after cannot be used with --processes, where members detect failures by heartbeats");
         }
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
@@ -238,8 +238,8 @@ public final class RunCommand extends Question {
         } else if (options.file != null) {
             console.err()
                     .print("nothing was written to '" + options.file
-                            + "': the first instance had no end, and a run on Akka"
-                            + " is recorded at its end; simulate --record writes such runs too\n");
+                            + "': the first instance did not finish, and only finished runs on Akka are recorded;"
+                            + " use simulate --record for unfinished runs\n");
         }
         return ran.unrefuted(
                 trace,

@@ -58,8 +58,8 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, Optional<Sample> steere
         if (untested > 0) {
             text.append("  undecided: "
                     + (count(rows, NOT_LOOKED_AT) > 0
-                            ? "a claim about states that did not come up is not known to hold; try a longer"
-                                    + " --length, or another --n\n"
+                            ? "some claims were never checked, because their states did not occur;"
+                                    + " try a longer --length, or another --n\n"
                             : "what was not reached or exercised may be impossible; try more --rounds, or"
                                     + " another --n\n"));
         }

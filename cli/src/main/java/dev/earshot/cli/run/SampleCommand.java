@@ -127,8 +127,9 @@ public final class SampleCommand extends Question implements Shardable {
             throws InterruptedException {
         if (!algorithm.inputs().isKnown()) {
             throw new InputException("inputs of " + algorithm.name() + " are of "
-                    + algorithm.inputs().type() + ", which cannot be made up; sampling takes integers, booleans,"
-                    + " strings, enums, a type parameter, and records and options of these");
+                    + algorithm.inputs().type()
+                    + ", which cannot be generated; sample supports integers, booleans, strings, enums, a type"
+                    + " parameter, and records and options of these");
         }
         Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
         int perRun = length == null ? Math.max(8, 4 * algorithm.rounds().size()) : length;

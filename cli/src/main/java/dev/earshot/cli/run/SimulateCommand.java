@@ -122,8 +122,8 @@ public final class SimulateCommand extends Question implements Shardable {
         } else if (threads != null && threads > MAX_THREADS) {
             throw new InputException("--threads " + threads + " is too many: the limit is " + MAX_THREADS);
         } else if (seed > Long.MAX_VALUE - runs + 1) {
-            throw new InputException("--seed " + seed + " leaves no seeds for " + runs + " --runs: the last one is "
-                    + Long.MAX_VALUE + "; begin with a smaller one");
+            throw new InputException("--seed " + seed + " is too large for " + runs
+                    + " consecutive seeds; the largest seed is " + Long.MAX_VALUE);
         }
         if (!worst && !varied.isEmpty()) {
             throw new InputException("--vary widens the search of --worst; add --worst, or leave it out");
@@ -209,7 +209,7 @@ public final class SimulateCommand extends Question implements Shardable {
             throw new InputException(e.getMessage(), e);
         }
         if (all.runs() == 0) {
-            throw new CancellationException("no run had come to its end");
+            throw new CancellationException("no run had finished");
         }
     }
 

@@ -117,7 +117,7 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
 
     private static WorstScheduleSearch.Found ended(WorstScheduleSearch.Found found) {
         if (found.tried() == 0) {
-            throw new CancellationException("no run had come to its end");
+            throw new CancellationException("no run had finished");
         }
         return found;
     }

@@ -71,7 +71,7 @@ public final class MergeCommand implements Command {
         StudyIdentity study = shards.study();
         CommandLine line = spec.root().subcommands().get(study.command());
         if (line == null || !(line.getCommand() instanceof Shardable command)) {
-            throw ShardFile.damaged(shards.name(0), "'" + study.command() + "' is no command that has shards");
+            throw ShardFile.damaged(shards.name(0), "'" + study.command() + "' is not a command that makes shards");
         } else if (record != null && line.getCommandSpec().findOption("--record") == null) {
             throw new InputException(
                     "--record is for simulate, and these are shards of " + study.command() + "; leave it out");

@@ -83,7 +83,7 @@ public final class ShardRecord {
 
     /** The error for a record that does not belong here. */
     public InputException unexpected() {
-        return ShardFile.damaged(file, "line " + line + " is no record of this shard");
+        return ShardFile.damaged(file, "line " + line + " is not a record of this shard");
     }
 
     List<String> unread() {

@@ -169,7 +169,7 @@ public final class ShardSet {
                     && isCode.test(fact.substring(StudyIdentity.CONTENT.length()));
             if (!(upgraded && ofCode && inShards && here.facts().containsKey(fact))) {
                 throw new InputException("'" + firstName + "' was made with " + both
-                        + "; merge with the Earshot, classes and files that the shards had");
+                        + "; merge with the release, classes and files that made the shards");
             }
             classes = classes.or(() -> Optional.of(both));
         }
@@ -178,16 +178,16 @@ public final class ShardSet {
         }
         console.err()
                 .println("note: the figures are those of the Earshot " + study().earshot() + " that made the shards"
-                        + classes.map(both -> " with " + both + "; all runs that are not in real time")
-                                .orElse("; a few runs that are not in real time")
+                        + classes.map(both -> " with " + both + "; all virtual-time runs")
+                                .orElse("; a few virtual-time runs")
                         + " are repeated as a check");
         return classes.isPresent() ? ShardProvenance.OTHER_CLASSES : ShardProvenance.OTHER_EARSHOT;
     }
 
     /** The error for a run of another Earshot that comes out differently here. */
     public InputException changed(String what) {
-        return new InputException(what + ", so this Earshot or the protocol makes other runs; merge with the Earshot "
-                + study().earshot() + ", classes and files that the shards had");
+        return new InputException(what + ", so Earshot or the protocol has changed; merge with Earshot "
+                + study().earshot() + " and the classes and files that made the shards");
     }
 
     /** Hands over the records of a shard, in their order. */

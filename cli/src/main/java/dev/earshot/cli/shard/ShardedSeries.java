@@ -126,9 +126,9 @@ public final class ShardedSeries {
                 if (runs > 0 && from < checked && !shard.makes(from, runs, record)) {
                     throw differs.apply(
                             (runs == 1 ? "run " + from + " has" : "runs " + from + " to " + (shard.next - 1) + " have")
-                                    + " other figures here than in '" + name + "'");
+                                    + " different figures here than in '" + name + "'");
                 } else if (runs > 0 && !series.add(from, runs, record)) {
-                    throw differs.apply("run " + from + " has other figures here than in '" + name + "'");
+                    throw differs.apply("run " + from + " has different figures here than in '" + name + "'");
                 }
             });
             if (shard.failing) {

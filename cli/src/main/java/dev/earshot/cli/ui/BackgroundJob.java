@@ -141,7 +141,7 @@ final class BackgroundJob {
     /** A run in the outcome of the work with this id. */
     synchronized ScheduleDraft run(int of, int index) {
         if (of != id || running || index >= outcome.drafts().size()) {
-            throw new InputException("that run belongs to an earlier answer; use the present one");
+            throw new InputException("that run belongs to an earlier result; use the current one");
         }
         return outcome.drafts().get(index);
     }

@@ -79,7 +79,8 @@ public final class UiCommand implements Command {
     @Override
     public Exit run(Console console) throws InterruptedException {
         if (port < 0 || port > LAST_PORT) {
-            throw new InputException("--port " + port + " is no port; give one from 1 to " + LAST_PORT + ", or none");
+            throw new InputException(
+                    "--port " + port + " is not a port; give one from 1 to " + LAST_PORT + ", or none");
         }
         List<Path> places = classPath.places(console);
         ClassPathSnapshot loaded = ClassPathSnapshot.in(places);

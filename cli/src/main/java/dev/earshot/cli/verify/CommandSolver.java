@@ -59,14 +59,13 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
             List<Answer> answers = answers(List.of(no, yes));
             if (!answers.equals(List.of(Answer.UNSATISFIABLE, Answer.SATISFIABLE))) {
                 throw new InputException("--second-solver '" + command + "' answers " + answers
-                        + " where a solver says unsat and sat; give a command that takes the name of a file in"
-                        + " SMT-LIB 2 as its last argument, such as cvc5 or z3");
+                        + " to two test problems, instead of unsat and sat;"
+                        + " give a command that takes an SMT-LIB 2 file as its last argument, such as cvc5 or z3");
             }
         } catch (SecondSolverException e) {
             throw new InputException(
                     "--second-solver '" + command + "' does not work as a solver: " + e.getMessage()
-                            + "; give a command that takes the name of a file in SMT-LIB 2 as its last argument, such as"
-                            + " cvc5 or z3",
+                            + "; give a command that takes an SMT-LIB 2 file as its last argument, such as cvc5 or z3",
                     e);
         }
     }

@@ -222,7 +222,7 @@ public final class Decided implements AutoCloseable {
                         .filter(any -> !inferred.hasLemmas())
                         .map(it -> "without inference " + it.verdict().strength() + "   " + it.name() + "   "
                                 + it.where() + "\n" + RunTable.of(((Verdict.NotInductive) it.verdict()).step())
-                                + "  this step may start in a state that no run reaches, so it need not be a fault\n")
+                                + "  this step may start in an unreachable state, so it need not be a bug\n")
                         .orElse("")
                 + "  next: state the algorithm's main invariant, so that less has to be inferred;"
                 + " --no-infer explains each open claim\n";

@@ -81,10 +81,10 @@ public final class ExplainCommand extends Question {
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         if (weaken && guards || late && (weaken || guards)) {
-            throw new InputException("--weaken, --guards and --late are different questions; ask one at a time");
+            throw new InputException("--weaken, --guards and --late cannot be combined; give one of them");
         }
         if (!weaken && !guards && !claims.isEmpty()) {
-            throw new InputException("--claim says what counts for --weaken or --guards; give one of them too");
+            throw new InputException("--claim needs --weaken or --guards");
         }
         Reader reader = SourceFolders.reader(console.directory());
         Class<?> type = Protocols.findProvable(name, classPath.get(console));

@@ -76,7 +76,9 @@ final class ExplainSweepVerdicts {
         String failures = Reports.of(List.of(report)).failures();
         return answer.accounted(
                 ClaimAccounting.of(report),
-                failures.isEmpty() ? "" : failures + "  that is of the algorithm as written; verify tells more\n");
+                failures.isEmpty()
+                        ? ""
+                        : failures + "  this is about the unchanged algorithm; run verify for details\n");
     }
 
     /** The answer of a sweep. */

@@ -53,7 +53,7 @@ record GuardsAnswer(Protocol<?> protocol, Set<String> claims, Trials found) {
         StringBuilder text = new StringBuilder(
                 "GUARDS " + protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims) + "\n\n");
         if (found.asWritten().finding() != Finding.PROVED) {
-            return text + "  no guard is weakened until the claims are proved; verify tells more\n"
+            return text + "  no guard is weakened until the claims are proved; run verify for details\n"
                     + WeakeningAnswer.lines("as written", found.asWritten()) + "\n";
         }
         if (found.guards().isEmpty()) {

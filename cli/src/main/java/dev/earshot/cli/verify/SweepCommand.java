@@ -121,7 +121,7 @@ public final class SweepCommand extends Question {
         for (Claim<?> claim : protocol.spec().claims()) {
             if (claim.kind() == Claim.Kind.REACHABLE && claims.contains(claim.name())) {
                 throw new InputException("--claim: \"" + claim.name()
-                        + "\" is about some run, and this question about all runs; ask explore");
+                        + "\" is a reachability claim, which this command cannot check; use explore");
             }
             if (claims.isEmpty() && (claim.kind() == Claim.Kind.PROPERTY || claim.kind() == Claim.Kind.STEP)) {
                 asked.add(claim.name());

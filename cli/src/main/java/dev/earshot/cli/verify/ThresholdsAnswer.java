@@ -71,9 +71,9 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
         String subject = protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims);
         if (derived.limit().isPresent()) {
             return "GAVE UP " + subject + "\n\n  " + why(derived.limit().get()) + ", after "
-                    + Words.count(derived.runs(), "run")
-                    + " against more liberal conditions\n  last proposed, and not known to be safe: "
-                    + condition() + "\n  fix a parameter as a constant, or state a condition and ask verify\n" + form();
+                    + Words.count(derived.runs(), "run") + " that refuted weaker conditions\n"
+                    + "  last proposed, and not known to be safe: " + condition()
+                    + "\n  fix a parameter as a constant, or state a condition and run verify\n" + form();
         }
         if (derived.report().isEmpty()) {
             return "NO CONDITION " + subject + "\n\n  " + Words.count(derived.runs(), "run")
@@ -94,8 +94,8 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
                         .summary()
                         .replaceAll(DerivedCondition.class.getSimpleName() + "\\.java(:\\d+)?", "derived above"));
         if (finding() == Finding.CONJECTURE) {
-            text.append("\nthe condition is a conjecture: no run was found under it, but the proof stays open;"
-                    + " paste it, and verify tells what is missing\n");
+            text.append("\nthe condition is a conjecture: no counterexample was found, but the proof is open;"
+                    + " paste it, and run verify to see what is missing\n");
         }
         return text.toString();
     }
@@ -104,7 +104,8 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
         return switch (limit) {
             case EFFORT -> "the search for unsafe values reached its budget";
             case VERIFICATIONS ->
-                "the unsafe values need runs that the search among blocks does not find, such as those of many phases";
+                "the search among blocks cannot find the counterexamples for some unsafe values, perhaps"
+                        + " because they take many phases";
         };
     }
 
@@ -116,12 +117,12 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
 
     private String form() {
         ConditionForm form = derived.form();
-        return "  form: one or two linear inequalities, each with factors that add up to at most " + form.weight()
-                + " and a constant of at most " + ConditionForm.LARGEST_CONSTANT + "\n"
+        return "  form: one or two linear inequalities, coefficients summing to at most " + form.weight()
+                + ", constant at most " + ConditionForm.LARGEST_CONSTANT + "\n"
                 + (derived.report().isEmpty()
                         ? ""
-                        : "  most liberal of this form: each that allows more values for n <= " + form.largestGroup()
-                                + " has a run against a claim\n");
+                        : "  weakest of this form: every condition that allows more values for n <= "
+                                + form.largestGroup() + " is refuted\n");
     }
 
     private static String listed(String heading, List<String> names) {
@@ -129,7 +130,7 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
     }
 
     private String tooWeak(Part part) {
-        String heading = "if " + part.text() + " fails by one, ";
+        String heading = "if " + part.text() + " is off by one, ";
         return part.tooWeak()
                 .map(run -> heading + "a run breaks \""
                         + run.violation().orElseThrow().claim() + "\"   " + point(run)

@@ -53,8 +53,8 @@ public final class ThresholdsCommand extends Question {
         }
         Set<String> asked = SweepCommand.asked(protocol, claims);
         if (protocol.spec().terminations().stream().anyMatch(it -> asked.contains(it.name()))) {
-            throw new InputException("--claim: thresholds derives a condition for safety, and takes no termination;"
-                    + " paste the condition, and ask verify");
+            throw new InputException("--claim: thresholds handles only safety claims;"
+                    + " for termination, paste the condition and run verify");
         }
         try (Decided decided = new Decided(console, null);
                 VerifyProgress told = new VerifyProgress(console, protocol, decided)) {

@@ -184,21 +184,19 @@ public final class VerifyCommand implements Command {
         if (seeds != null && (quick || seeds < 2)) {
             throw new InputException(
                     quick
-                            ? "--quick proves nothing that --stability could compare; give one of them"
+                            ? "--quick cannot be combined with --stability, which needs proofs"
                             : "--stability compares seeds; give 2 or more, as in --stability 20");
         }
         if (second != null) {
             if (quick) {
-                throw new InputException(
-                        "--quick proves nothing that --second-solver could be asked about; give one of them");
+                throw new InputException("--quick cannot be combined with --second-solver, which needs proofs");
             }
             try (CommandSolver solver = new CommandSolver(second)) {
                 solver.tryOut();
             }
         }
         if (lemmas.saves && (quick || noInfer || !claims.isEmpty())) {
-            throw new InputException(
-                    "--save-lemmas saves what is inferred for all claims; give it without --quick, --no-infer and --claim");
+            throw new InputException("--save-lemmas cannot be combined with --quick, --no-infer or --claim");
         }
         Optional<VerifyOutputCache> unchanged = unchanged(console, protocols);
         Optional<String> known = unchanged.flatMap(VerifyOutputCache::output);

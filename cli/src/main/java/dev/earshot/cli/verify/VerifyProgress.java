@@ -136,7 +136,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         decided.reportedSoFar(report);
         progress.say("so far   " + protocol.name()
                 + ": the report is ready, and Ctrl-C prints it; long searches for runs against the open claims follow");
-        goal = Optional.of(() -> protocol.name() + ": searching runs against the open claims");
+        goal = Optional.of(() -> protocol.name() + ": searching for runs that violate the open claims");
     }
 
     /** Says how to avoid the search next time, if there was one. */
@@ -156,7 +156,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         if (!isRefuted.get()) {
             stage = obligations.stream().allMatch(each -> each.verdict().isGood())
                     ? "no obligation is open; cross-checking"
-                    : "searching runs against the open claims";
+                    : "searching for runs that violate the open claims";
         }
         progress.log(soFar(protocol.name(), obligations, isRefuted.get()));
     }

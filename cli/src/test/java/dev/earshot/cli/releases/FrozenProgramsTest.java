@@ -237,7 +237,7 @@ class FrozenProgramsTest {
 
         assertThat(broken.out()).contains("REFUTED  AlteredVote.agreement   n=2, 1 round");
         assertThat(broken.exit()).isEqualTo(1);
-        assertThat(sound.out()).contains("not refuted agreement", "only a few lies about them were tried");
+        assertThat(sound.out()).contains("not refuted agreement", "only a few altered values were tried");
         assertThat(sound.exit()).isEqualTo(2);
     }
 

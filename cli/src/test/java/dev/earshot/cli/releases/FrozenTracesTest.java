@@ -130,7 +130,7 @@ class FrozenTracesTest {
         Files.copy(run, folder.resolve("A-b.itf.json"));
         CommandResult named = CommandResult.in(folder, "replay", "A-b.itf.json");
 
-        assertThat(found.err()).isEqualTo("note: there is no 'A-b.itf.json'; 'sample-A-b.itf.json' is taken\n");
+        assertThat(found.err()).isEqualTo("note: there is no 'A-b.itf.json'; using 'sample-A-b.itf.json' instead\n");
         assertThat(found.exit()).isZero();
         assertThat(missing.err()).startsWith("error: 'A-c.itf.json' cannot be read: there is no such file");
         assertThat(named.err()).isEmpty();

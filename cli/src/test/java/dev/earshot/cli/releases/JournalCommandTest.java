@@ -210,10 +210,10 @@ class JournalCommandTest {
                         "3 error: the journal empty/journal is damaged at offset 0: its beginning is missing",
                         "3 error: the journal cut is damaged at offset 5000: it had " + sound.length
                                 + " bytes and has 5000",
-                        "3 error: 'text' does not begin as a journal does",
+                        "3 error: 'text' is not a journal",
                         "3 error: the journal huge is damaged at offset " + sound.length + ": it had " + sound.length
                                 + " bytes and has 3221225472",
-                        "3 error: the journal link/p0/journal cannot be read: it is no regular file\n",
+                        "3 error: the journal link/p0/journal cannot be read: it is not a regular file\n",
                         "3 error: 'nothing' holds no journal: neither a file journal nor p0/journal, p1/journal, …",
                         "3 error: 'absent' does not exist");
     }

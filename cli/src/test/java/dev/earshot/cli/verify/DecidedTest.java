@@ -96,8 +96,7 @@ class DecidedTest {
     void inference_without_a_lemma_leaves_a_counterexample_to_induction() {
         assertThat(interruptedAfter((progress, report) -> {}, new ArrayList<>()))
                 .contains(
-                        "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed",
-                        "a state that no run reaches");
+                        "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed", "an unreachable state");
     }
 
     @Test

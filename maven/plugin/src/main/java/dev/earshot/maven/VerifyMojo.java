@@ -92,7 +92,7 @@ public final class VerifyMojo extends AbstractMojo {
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         if (skip) {
-            getLog().info("skipped, as earshot.skip says");
+            getLog().info("skipped, because earshot.skip is set");
             return;
         }
         if (model.getPackaging().equals("pom")
@@ -115,9 +115,9 @@ public final class VerifyMojo extends AbstractMojo {
             verify(names, found, places);
             checkConstructors(found, places);
         } else if (failIfNoProtocols) {
-            throw new MojoExecutionException("there is no protocol in " + classes
-                    + ": no class there extends RoundProcess and has claims; name those of another place in"
-                    + " <protocols>");
+            throw new MojoExecutionException(
+                    "there is no protocol in " + classes + ": no class there extends RoundProcess and has claims;"
+                            + " to verify classes from elsewhere, list them in <protocols>");
         } else {
             getLog().info("skipped: there is no protocol with claims in " + classes);
         }
@@ -132,7 +132,7 @@ public final class VerifyMojo extends AbstractMojo {
                 case PROTOCOL, WITHOUT_CLAIMS -> names.add(each.name());
                 case ABSTRACT -> getLog().info(leftOut(each.name(), each.reason()));
                 case NOT_STATIC -> getLog().warn(leftOut(each.name(), each.reason()));
-                case UNLOADABLE -> unloadable.add(each.name() + " may be a protocol, and " + each.reason());
+                case UNLOADABLE -> unloadable.add(each.name() + " may be a protocol, but " + each.reason());
             }
         }
         if (!unloadable.isEmpty()) {

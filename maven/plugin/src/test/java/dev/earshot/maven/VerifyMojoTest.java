@@ -274,7 +274,7 @@ class VerifyMojoTest {
 
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoExecutionException.class)
-                .hasMessageContaining("Plain$Heir may be a protocol, and it cannot be loaded")
+                .hasMessageContaining("Plain$Heir may be a protocol, but it cannot be loaded")
                 .hasMessageNotContaining("Plain$Other");
         assertThat(log).anyMatch(line -> line.startsWith("warn: Earshot cannot follow Maven's toolchain"));
     }

@@ -115,13 +115,12 @@ class EIGByzTest {
                 Explorer.explore(protocol(1), ExplorationOptions.of(2).withRounds(3));
 
         assertThat(found)
-                .isEqualTo(
-                        new Exploration.NotRefuted(
-                                found.summary(),
-                                List.of(
-                                        "no counterexample, but maps and trees in messages were altered only in their leaves, which says nothing of messages of another shape")));
-        String refusal =
-                "messages of EIGByz hold maps or trees, of which not every altered one can be tried; explore its runs, or sample them";
+                .isEqualTo(new Exploration.NotRefuted(
+                        found.summary(),
+                        List.of("no counterexample, but maps and trees in messages were altered only in their leaves,"
+                                + " and other shapes were not tried")));
+        String refusal = "messages of EIGByz hold maps or trees, so not every altered message can be tried;"
+                + " explore its runs, or sample them";
         assertThatThrownBy(() -> Explorer.induct(protocol(1), ExplorationOptions.of(2)))
                 .hasMessage(refusal);
         assertThatThrownBy(() -> Explorer.cycle(

@@ -19,14 +19,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ProgressLine(String text, String claim, String demand) {
     private static final Pattern LINE = Pattern.compile(
-            "the good rounds of \"(.*?)\" ((?:tolerate|need) .*?)(?:(?:, in a phase|, if |; they ).*)?");
+            "the good rounds of \"(.*?)\" ((?:tolerate|require) .*?)(?:(?:, in a phase|, if |; they ).*)?");
 
     private static final Pattern CRASHES = Pattern.compile("tolerate (.*) crash(?:es)?");
     private static final Pattern QUORUMS = Pattern.compile("(?:tolerate crashes while )?(.*) processes are live");
     private static final Pattern BOUND = Pattern.compile("(fewer than|at most|more than|at least) (.*)");
     private static final Pattern ONE = Pattern.compile("(?:coord|in-turn)\\((\\d+)\\) is live");
-    private static final Pattern ALL_BUT_FIRST =
-            Pattern.compile("\\(forall q\\. ring-position\\(q\\) < (\\w+) \\|\\| live\\(q\\)\\) holds");
+    private static final Pattern ALL_BUT_FIRST = Pattern.compile("all processes but the first (\\w+) are live");
     private static final Pattern ACTORS = Pattern.compile("the processes that \".*\" is about are live");
 
     static ProgressLine of(String text) {
@@ -56,9 +55,9 @@ record ProgressLine(String text, String claim, String demand) {
 
     private record Group(int n, Map<String, Integer> values, PidSet actors, PidSet live) {
         boolean meets(String demand) {
-            int conditions = demand.indexOf("need that ");
+            int conditions = demand.indexOf("require that ");
             if (conditions >= 0) {
-                return Stream.of(demand.substring(conditions + "need that ".length())
+                return Stream.of(demand.substring(conditions + "require that ".length())
                                 .split(", and that "))
                         .allMatch(this::holds);
             }

@@ -33,7 +33,7 @@ public final class BackupDownload {
             throw new RefusedException("there is no folder for the backup " + file + "; create it first");
         }
         if (Files.exists(file) && !BackupFile.isOne(file) && !(Files.isRegularFile(file) && Files.size(file) == 0)) {
-            throw new RefusedException(file + " exists, and is no backup of a log; name another file");
+            throw new RefusedException(file + " exists, and is not a backup of a log; name another file");
         }
         Path draft = Files.createTempFile(folder, ".backup-", ".part");
         try (StorageVolume names = StorageVolume.of(folder)) {

@@ -43,7 +43,7 @@ public record BackupFile(Path path, String log, long slot, long size, int checks
      */
     public static BackupFile read(Path path) throws IOException {
         if (!isOne(path)) {
-            throw new RefusedException(path + (Files.exists(path) ? " is no backup of a log" : " does not exist")
+            throw new RefusedException(path + (Files.exists(path) ? " is not a backup of a log" : " does not exist")
                     + "; name a file that earshot log backup has written");
         }
         CRC32C crc = new CRC32C();

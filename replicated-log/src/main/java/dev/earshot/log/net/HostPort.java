@@ -18,9 +18,9 @@ public record HostPort(String host, int port) {
         Matcher parts = FORM.matcher(text);
         int port = text.length() <= LogLimits.NAME && parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
         if (port < 1 || port > 0xffff) {
-            throw new IllegalArgumentException(
-                    "'" + NoticeThrottle.shown(text) + "' is no address; give host:port with a port"
-                            + " from 1 to 65535, such as 127.0.0.1:7400 or [::1]:7400");
+            throw new IllegalArgumentException("'" + NoticeThrottle.shown(text)
+                    + "' is not an address; give host:port with a port from 1 to 65535, such as 127.0.0.1:7400"
+                    + " or [::1]:7400");
         }
         return new HostPort(parts.group(1) != null ? parts.group(1) : parts.group(2), port);
     }

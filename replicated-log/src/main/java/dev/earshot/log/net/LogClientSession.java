@@ -224,7 +224,7 @@ public final class LogClientSession {
         }
         trouble = position.leader() == null
                 ? from.name + " knows no leader, as when no majority of the voters is up; earshot log status says why"
-                : from.name + " says that " + position.leader() + " leads; see whether " + position.leader()
+                : from.name + " says that " + position.leader() + " leads; check that " + position.leader()
                         + " can be reached from here, and whether earshot log status shows a lag or a slow disk";
         long now = System.nanoTime();
         boolean wasTried = leader != null && leader.equals(leaderTried) && now - leaderTriedAt < 2 * timeout;

@@ -33,7 +33,7 @@ public final class OutageDiagnosis {
         }
         return self + " has no state of the log, and a new log is bootstrapped only by all members; "
                 + (unheard.isEmpty()
-                        ? "see in their output whether they have opened it with the same list, or wait for a snapshot"
+                        ? "check in their output whether they have opened it with the same list, or wait for a snapshot"
                         : "start " + names(unheard));
     }
 
@@ -63,8 +63,9 @@ public final class OutageDiagnosis {
         if (up >= majority) {
             return position.leader() != null
                     ? ""
-                    : self + " reaches a majority, which is choosing a leader; if that"
-                            + " lasts, see whether all members reach each other, and whether the protocol needs a larger quorum";
+                    : self + " reaches a majority, which is choosing a leader;"
+                            + " if that lasts, check whether all members reach each other, and whether the protocol"
+                            + " needs a larger quorum";
         }
         return self + " reaches " + up + " of " + voters.size() + " voters, and a leader needs " + majority + ": "
                 + String.join("; ", causes) + "\n"

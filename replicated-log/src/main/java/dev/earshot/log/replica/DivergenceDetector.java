@@ -86,7 +86,7 @@ final class DivergenceDetector {
                 + String.join(" and ", differing);
         if (era.voters().size() - differing.size() < era.majority()) {
             throw new ReplicaHaltException(
-                    fact + "; make the state machine deterministic, or see whether a folder was rolled back; "
+                    fact + "; make the state machine deterministic, or check whether a folder was rolled back; "
                             + StoreRepairAdvice.REPLACE);
         }
         if (!hasWarned) {

@@ -169,7 +169,7 @@ final class LinearizableReads {
             fail(
                     RequestFailure.TIMEOUT,
                     "no majority of the members confirmed the read within " + host.settings.patience() / 1_000_000
-                            + " ms; see whether they are up");
+                            + " ms; check that they are up");
         } else if (poll != null && host.now() - poll.askedAt >= host.settings.retry()) {
             ask(poll);
         }

@@ -414,17 +414,17 @@ public final class Replica {
         } else if (LogLineage.areRivals(lineage, state.lineage) && isMostlyJoining()) {
             halt(
                     new ReplicaHaltException(
-                            from.name()
-                                    + " is in another group that was restored or recovered from the same log; stop all members, keep all folders, rename those of the group that is to end, and start again"));
+                            from.name() + " is in another group that was restored or recovered from the same log;"
+                                    + " stop all members, keep all folders, rename those of the group that you discard, and start again"));
         } else {
             if (LogLineage.areRivals(lineage, state.lineage)
                     && packet.messages().stream()
                             .anyMatch(it -> it instanceof LogMessage.Status status && status.asks())) {
                 progress.tell(from);
             }
-            warn(
-                    from.name()
-                            + " has another log of this name, which was bootstrapped apart; keep both folders, since each may be the last copy of its log; stop the member whose log is to end, and rename its folder");
+            warn(from.name() + " has another log of this name, which was bootstrapped separately;"
+                    + " keep both folders, since each may be the last copy of its log;"
+                    + " stop the member whose log you discard, and rename its folder");
         }
     }
 

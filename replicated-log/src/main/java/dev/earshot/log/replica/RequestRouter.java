@@ -227,7 +227,7 @@ final class RequestRouter {
             session.fail(
                     RequestFailure.TIMEOUT,
                     "no request of this member was answered for " + host.settings.patience() / 1_000_000
-                            + " ms, so the command may or may not be applied; see whether a majority of the members is up");
+                            + " ms, so the command may or may not be applied; check that a majority of the members is up");
         } else if (!state.isBlank() && Math.min(waited, host.now() - repeatedAt) >= host.settings.timeout() / 2) {
             repeat();
         }

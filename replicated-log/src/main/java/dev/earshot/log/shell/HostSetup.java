@@ -50,7 +50,8 @@ public record HostSetup(
         for (var given : protocol.protocol().spec().given()) {
             report(
                     protocol.protocol().name() + " is claimed to be safe only given \"" + given.name()
-                            + "\", and a log has any inputs, so members may disagree; verify it without that condition, as log serve does",
+                            + "\", but a log accepts arbitrary inputs, so members may disagree;"
+                            + " verify it without that condition, as log serve does",
                     null);
         }
     }

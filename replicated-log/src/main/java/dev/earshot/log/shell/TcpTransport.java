@@ -75,8 +75,9 @@ public final class TcpTransport implements FrameTransport {
 
     private void check(HostPort address) {
         if (!address.isLoopback() && !goesAnywhere) {
-            throw new RefusedException(address + " is not a loopback address, and there is no TLS: anybody could vote"
-                    + " and append; give the builder tls(...), or say insecure()");
+            throw new RefusedException(
+                    address + " is not a loopback address, and there is no TLS: anybody could vote and append;"
+                            + " give the builder tls(...), or call insecure()");
         }
     }
 

@@ -146,7 +146,7 @@ public final class SlotInstance {
     /** Takes a message of the protocol, or of the process that drives the slot. */
     public void receive(int from, LogMessage.OfSlot message) {
         check(message.slot() == place.slot(), "the process gets a message of another slot");
-        check(from >= 0 && from < place.n() && from != place.self(), "a message is from no other voter");
+        check(from >= 0 && from < place.n() && from != place.self(), "a message is not from another voter");
         if (message instanceof LogMessage.RoundMessage said && overtakes(from, said.round())) {
             early.removeIf(it -> it.from() == from);
             early.add(new Early(from, said));

@@ -39,7 +39,8 @@ public final class SlotProtocol {
         this.protocol = protocol;
         require(
                 protocol.roundOrder().opening() == 0,
-                "it is a sequence or has opening rounds, and a slot may begin in any phase; take a consensus without them");
+                "it is a sequence or has opening rounds, and a slot may begin in any phase;"
+                        + " use a consensus algorithm without them");
         this.rounds = protocol.rounds().size();
         this.pair = pair(protocol);
         this.proposal = proposal;
@@ -101,7 +102,7 @@ public final class SlotProtocol {
         checked.require(
                 protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS && !protocol.isAltered(),
                 "its safety rests on assumptions about heard-of sets, which the log does not enforce;"
-                        + " take a variant of LastVoting or OneThirdRule");
+                        + " use a variant of LastVoting or OneThirdRule");
         checked.codecs();
         return IntStream.rangeClosed(3, LogLimits.MEMBERS)
                 .filter(n -> checked.refuses(n).isEmpty())

@@ -205,8 +205,9 @@ public final class DiskStore implements LogStore, StoreIntegrity {
         // the message of such an exception can be a mere path
         Object reason = e instanceof FileSystemException ? e : Objects.requireNonNullElse(e.getMessage(), e);
         return new UncheckedIOException(
-                "the log store " + volume + " failed: " + reason + "; see that the folder is writable and its disk is"
-                        + " sound and not full, and start again; what was synced is kept",
+                "the log store " + volume + " failed: " + reason
+                        + "; check that the folder is writable and its disk is healthy and not full, then restart;"
+                        + " synced data is kept",
                 e instanceof IOException cause ? cause : new IOException(e));
     }
 

@@ -30,7 +30,7 @@ record SnapshotFile(StorageVolume volume, String name, StorageVolume.File file, 
             ByteBuffer trailer = new SnapshotFile(volume, name, file, slot, 0, 0).checked(-1, end, TRAILER);
             long size = trailer.getLong();
             if (end != size + (size + PIECE - 1) / PIECE * Integer.BYTES) {
-                throw new DamageException(volume, name, end, "states another size than the file has");
+                throw new DamageException(volume, name, end, "states a size that differs from the file's");
             }
             return new SnapshotFile(volume, name, file, slot, size, trailer.getInt());
         } catch (IOException e) {

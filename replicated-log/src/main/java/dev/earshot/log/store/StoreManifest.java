@@ -97,7 +97,7 @@ record StoreManifest(
         if (!member.equals(name)) {
             throw refusal(
                     volume,
-                    "is that of the member '" + member + "', and this is '" + name
+                    "belongs to the member '" + member + "', not to '" + name
                             + "'; give each member a folder of its own");
         }
         own.difference(identity).ifPresent(difference -> {

@@ -88,7 +88,7 @@ class BackupFileTest {
     void no_other_file_is_replaced() throws IOException {
         Path file = Files.writeString(folder.resolve("a"), "name = production");
 
-        assertThatThrownBy(this::saved).hasMessage(file + " exists, and is no backup of a log; name another file");
+        assertThatThrownBy(this::saved).hasMessage(file + " exists, and is not a backup of a log; name another file");
     }
 
     @Test

@@ -284,8 +284,8 @@ class WireTest {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> HostPort.parse(wrong))
                     .withMessage(
-                            "'%s' is no address; give host:port with a port from 1 to 65535, such as 127.0.0.1:7400 or"
-                                    + " [::1]:7400",
+                            "'%s' is not an address; give host:port with a port from 1 to 65535, such as"
+                                    + " 127.0.0.1:7400 or [::1]:7400",
                             wrong);
         }
     }

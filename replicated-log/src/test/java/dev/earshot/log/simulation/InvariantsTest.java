@@ -16,7 +16,7 @@ class InvariantsTest {
     @CsvSource(delimiter = ':', textBlock = """
             replica/SlotWindow: self == 0 && number: number: a follower proposes
             replica/SlotWindow: process.receive(sender, message): process.join(host.takeover): begins twice
-            replica/SlotWindow: process.receive(sender,: process.receive(-1,: from no other voter
+            replica/SlotWindow: process.receive(sender,: process.receive(-1,: not from another voter
             replica/SlotWindow: Place(replica.log, open.number,: Place(replica.log, open.number + 1,: of another slot
             replica/SlotWindow: canRun(number) && (: number <= state.slot + KEPT && (: outside the window
             replica/SlotWindow: recovered.remove(open.number): null: a vote is forgotten

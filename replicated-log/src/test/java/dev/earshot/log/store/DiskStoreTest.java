@@ -163,9 +163,9 @@ class DiskStoreTest {
         DiskStore store = open(volume, SEGMENT);
         LogStore.Draft draft = store.draft("a", 1);
         volume.capacity(volume.used());
-        String message =
-                "the log store (simulated) failed: No space left on device; see that the folder is writable and"
-                        + " its disk is sound and not full, and start again; what was synced is kept";
+        String message = "the log store (simulated) failed: No space left on device;"
+                + " check that the folder is writable and its disk is healthy and not full, then restart;"
+                + " synced data is kept";
 
         sync(store, "a", chosen(1, 1));
         assertThatThrownBy(store::synced).hasMessage(message);

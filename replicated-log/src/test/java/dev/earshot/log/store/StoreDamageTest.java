@@ -229,7 +229,7 @@ class StoreDamageTest {
         replace(name, Arrays.copyOf(whole, 2 * stride));
         assertUnreadable(name + " at offset " + (2 * stride - 16) + " fails its checksum");
         replace(name, Arrays.copyOfRange(whole, stride, whole.length));
-        assertUnreadable(name + " at offset " + stride + " states another size than the file has");
+        assertUnreadable(name + " at offset " + stride + " states a size that differs from the file's");
         replace(name, new byte[3]);
         assertUnreadable(name + " at offset 0 is cut off");
     }
@@ -245,8 +245,7 @@ class StoreDamageTest {
     void the_store_of_another_member_or_protocol_is_refused_and_kept() {
         Identity other = Samples.identity("other");
 
-        assertRefused(
-                "p1", IDENTITY, "is that of the member 'p0', and this is 'p1'; give each member a folder of its own");
+        assertRefused("p1", IDENTITY, "belongs to the member 'p0', not to 'p1'; give each member a folder of its own");
         assertRefused(
                 "p0",
                 other,

@@ -110,7 +110,7 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     public O value() {
         List<O> values = values();
         if (values.isEmpty()) {
-            throw new IllegalStateException("instance " + instance + " has no result: no process put one out");
+            throw new IllegalStateException("instance " + instance + " has no result: no process produced an output");
         }
         if (values.size() > 1) {
             throw new IllegalStateException("instance " + instance + " has different results "

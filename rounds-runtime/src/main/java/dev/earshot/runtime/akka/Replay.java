@@ -47,16 +47,14 @@ public record Replay(RunRecord record, Optional<String> difference) {
     public static <P extends RoundProcess<?, ?>> Replay of(Protocol<P> protocol, Schedule schedule, Duration limit)
             throws InterruptedException {
         if (schedule.start().isPresent()) {
-            throw new RefusedException("the run is taken up in the state at the start of round "
+            throw new RefusedException("the run starts from a stored state in round "
                     + (schedule.start().get().round() + 1)
-                    + ", which may be unreachable, and processes on Akka start with"
-                    + " their inputs; replay it in lock-step");
+                    + ", but processes on Akka can only start from their inputs; replay it in lock-step");
         }
         for (int r = 0; r < schedule.rounds().size(); r++) {
             if (!schedule.rounds().get(r).altered().isEmpty()) {
-                throw new RefusedException(
-                        "in round " + (r + 1) + " of the run messages are altered on their way, and those"
-                                + " between processes on Akka arrive as they were sent; replay it in lock-step");
+                throw new RefusedException("in round " + (r + 1)
+                        + " the run alters messages, which a replay on Akka cannot do; replay it in lock-step");
             }
         }
         RoundPolicy policy = policy(schedule);

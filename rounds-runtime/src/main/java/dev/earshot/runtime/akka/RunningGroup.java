@@ -133,8 +133,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         Objects.requireNonNull(inputs, "inputs");
         for (int p = 0; p < inputs.size(); p++) {
             if (inputs.get(p) == null && protocol.inputs().type() != Void.class) {
-                throw new IllegalArgumentException("the input of p" + p
-                        + " is null; state has no null that code could tell from a value, so give one");
+                throw new IllegalArgumentException("the input of p" + p + " is null; give a value");
             }
         }
         if (inputs.size() != n) {
@@ -153,8 +152,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         synchronized (proposing) {
             if (number <= last) {
                 throw new IllegalArgumentException("instance " + number + " after instance " + last
-                        + "; instances are numbered upwards, so that no late message of an old one is taken for one of"
-                        + " a new one");
+                        + "; instance numbers must increase, so that late messages cannot reach a new instance");
             }
             if (stopped) {
                 return CompletableFuture.failedStage(new RejectedExecutionException("the group is stopped"));

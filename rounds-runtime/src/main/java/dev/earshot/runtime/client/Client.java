@@ -231,7 +231,8 @@ public final class Client implements AutoCloseable {
         try {
             difference = wire.own().difference(greeting.identity());
         } catch (MalformedException e) {
-            throw new RefusedException(who + " is no member: " + e.getMessage() + "; give each port to one program");
+            throw new RefusedException(
+                    who + " is not a member: " + e.getMessage() + "; check that no other program uses this port");
         }
         if (difference.isPresent()) {
             throw new RefusedException(who + " does not fit: " + difference.get());

@@ -35,7 +35,7 @@ public final class ByteReader {
      */
     public int readByte() {
         if (next == bytes.length) {
-            throw new MalformedException("it ends after " + next + " bytes, in the middle of something");
+            throw new MalformedException("it is truncated after " + next + " bytes");
         }
         return bytes[next++] & 0xff;
     }
@@ -65,8 +65,7 @@ public final class ByteReader {
     public long readNumber(long least, long most) {
         long value = readNumber();
         if (value < least || value > most) {
-            throw new MalformedException(
-                    value + " before byte " + next + " is not from " + least + " to " + most + ", as it has to be");
+            throw new MalformedException(value + " before byte " + next + " is not from " + least + " to " + most);
         }
         return value;
     }
@@ -79,8 +78,7 @@ public final class ByteReader {
     public int readChoice(int most) {
         int choice = readByte();
         if (choice > most) {
-            throw new MalformedException(
-                    choice + " before byte " + next + " is not from 0 to " + most + ", as it has to be");
+            throw new MalformedException(choice + " before byte " + next + " is not from 0 to " + most);
         }
         return choice;
     }
@@ -125,7 +123,7 @@ public final class ByteReader {
     /** Goes into a value that has others in it. */
     void enter() {
         if (++depth > DEEPEST) {
-            throw new MalformedException("values are in one another deeper than " + DEEPEST);
+            throw new MalformedException("values are nested deeper than " + DEEPEST);
         }
     }
 

@@ -13,7 +13,7 @@ public record Bytes(String latin1) implements Comparable<Bytes> {
     /** Checks that each character is a byte. */
     public Bytes {
         if (latin1.chars().anyMatch(each -> each > 0xff)) {
-            throw new IllegalArgumentException("a character above 255 is no byte; make the value with Bytes.of");
+            throw new IllegalArgumentException("a character above 255 is not a byte; make the value with Bytes.of");
         }
     }
 

@@ -140,11 +140,12 @@ final class ValueCodecs {
         }
         if (type.isRaw()) {
             throw new ProtocolException(type + place.where()
-                    + " is used without its type arguments, so that it is not known what is sent; give them");
+                    + " is a raw type, so its values cannot be serialised; give its type arguments");
         }
         if (place.expands()) {
-            throw new ProtocolException("values of " + type + place.where() + " cannot be written as bytes, since the"
-                    + " type holds itself with ever larger arguments; let it hold itself with the same ones");
+            throw new ProtocolException("values of " + type + place.where()
+                    + " cannot be written as bytes, since the type is recursive with growing type arguments;"
+                    + " use the same arguments at each level");
         }
         ValueCodec[] parts = place.parts().stream().map(this::of).toArray(ValueCodec[]::new);
         return switch (type.kind()) {
@@ -423,8 +424,7 @@ final class ValueCodecs {
                 Object part = type.get(value, i);
                 if (part == null && !nulls) {
                     throw new ProtocolException(value.getClass().getName() + "." + type.name(i)
-                            + "() gives null in a message; send an Optional, or a value"
-                            + " that says there is nothing");
+                            + "() returns null in a message; send an Optional");
                 }
                 codecs[i].write(part, out);
             }

@@ -175,13 +175,13 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
             throw new RefusedException("a group of n = " + n + " processes; n >= 1");
         }
         protocol.brokenConstraint(n).ifPresent(constraint -> {
-            throw new RefusedException(protocol.name() + " is not made for this group: " + constraint);
+            throw new RefusedException(protocol.name() + " cannot run in this group: " + constraint);
         });
         if (protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS && !policy.synchronousAcknowledged()) {
             throw new RefusedException(protocol.name() + " is synchronous: it assumes \""
                     + protocol.spec().assumptions().get(0).name()
-                    + "\" of every round and no process can check that, so one late message can make its result"
-                    + " wrong; to run it all the same, acknowledge that (RoundPolicy.acknowledgingSynchrony)");
+                    + "\" in every round, so a late message can make its result wrong;"
+                    + " to run it anyway, use RoundPolicy.acknowledgingSynchrony");
         }
     }
 
@@ -200,7 +200,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         }
         if (timeouts == null) {
             throw new RefusedException("the timeout policy " + policy.getClass().getName()
-                    + " gives null for the timeouts of a process; it must return timeouts");
+                    + " returns null instead of the timeouts of a process");
         }
         return timeouts;
     }

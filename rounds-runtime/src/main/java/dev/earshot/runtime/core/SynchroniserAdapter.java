@@ -197,7 +197,7 @@ final class SynchroniserAdapter implements Synchroniser.Progress {
     public void signal(Pid to, long value) {
         requireCalled();
         if (to.index() >= n() || to.equals(self())) {
-            throw new IllegalArgumentException("a signal to " + to + ", which is no other process of the group");
+            throw new IllegalArgumentException("a signal to " + to + ", which is not another process of the group");
         }
         countEvent();
         rounds.effects.send(to.index(), round(), rounds.progress(), new SynchroniserSignal(value));

@@ -35,8 +35,7 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
      */
     public static Lies of(Protocol<?> protocol, int n, PidSet liars, double probability) {
         if (!protocol.isAltered()) {
-            throw new IllegalArgumentException(
-                    protocol.name() + " claims nothing of runs in which messages are altered");
+            throw new IllegalArgumentException(protocol.name() + " has no claims about runs with altered messages");
         }
         List<Object> inputs = inputs(protocol, n);
         return new Lies(

@@ -159,7 +159,7 @@ public final class Identity {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw new MalformedException(
-                    "its identity has the " + key + " '" + IdentityDiff.shown(text) + "', which is no number");
+                    "its identity has the " + key + " '" + IdentityDiff.shown(text) + "', which is not a number");
         }
     }
 

@@ -41,7 +41,7 @@ public final class FileDisk implements Disk {
     public Optional<byte[]> read() throws IOException {
         Path existing = existing();
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw new IOException(existing + " is no folder to write in");
+            throw new IOException(existing + " is not a writable folder");
         }
         if (!existing.equals(folder)) {
             return Optional.empty();

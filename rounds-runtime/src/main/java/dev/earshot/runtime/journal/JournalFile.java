@@ -221,8 +221,8 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
             log.append(out.take(), () -> state.checkpoint(header, codecs));
         } catch (IOException e) {
             failure = new RefusedException("the journal " + disk + " cannot be written: " + FileDisk.reason(e)
-                    + "; the process stops, and all that it has told is kept;"
-                    + " start it again when the disk works and has room");
+                    + "; the process stops, and nothing that it has acknowledged is lost;"
+                    + " restart it when the disk works and has room");
             throw failure;
         }
         state.position++;

@@ -23,7 +23,7 @@ final class JournalFileReader {
      */
     static byte[] read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new IOException("it is no regular file");
+            throw new IOException("it is not a regular file");
         }
         try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
             byte[] bytes = allocate(in.size());

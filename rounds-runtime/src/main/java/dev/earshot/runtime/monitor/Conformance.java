@@ -89,9 +89,9 @@ public final class Conformance {
             Optional<?> now = replay.output(Pid.of(p));
             boolean putOut = line.output().isPresent() && line.output().get().round() < round;
             if (now.isPresent() != putOut) {
-                return Optional.of("at the start of round " + (round + 1) + ", p" + p + " had put out "
+                return Optional.of("at the start of round " + (round + 1) + ", p" + p + " had output "
                         + Likeness.shown(line.output().filter(it -> putOut).map(RunRecord.Result::value))
-                        + ", in lock-step it puts out " + Likeness.shown(now));
+                        + ", in lock-step it outputs " + Likeness.shown(now));
             }
             boolean first = putOut && line.output().get().round() == round - 1;
             if (first && Content.differ(line.output().get().value(), now.get())) {

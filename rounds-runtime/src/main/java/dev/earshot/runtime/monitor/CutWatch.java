@@ -129,8 +129,8 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
             start();
             protocol.brokenGiven(cut.now())
                     .ifPresent(given -> end(new ProtocolException(
-                            protocol.name() + ": the coins of init gave a state that is not as given, \"" + given
-                                    + "\"; a run cannot choose its coins, so let spec.given speak of inputs only")));
+                            protocol.name() + ": the coins of init produced a state that violates the precondition \""
+                                    + given + "\"; let spec.given depend only on inputs")));
         } catch (ProtocolException e) {
             end(e);
         }

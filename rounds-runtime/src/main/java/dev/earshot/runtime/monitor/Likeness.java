@@ -68,7 +68,7 @@ final class Likeness<P extends RoundProcess<?, ?>> {
                 .map(Result::value);
         settled[p.index()] = ran.isPresent();
         return Content.differ(ran, now)
-                ? Optional.of(p + " has put out " + shown(ran) + " in the run, and puts out " + shown(now) + AGAIN)
+                ? Optional.of(p + " output " + shown(ran) + " in the run, but outputs " + shown(now) + AGAIN)
                 : Optional.empty();
     }
 

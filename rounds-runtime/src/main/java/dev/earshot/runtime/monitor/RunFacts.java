@@ -112,28 +112,28 @@ public record RunFacts(
 
     private String safetyApplies() {
         if (rounds.isEmpty()) {
-            return "no round was seen, so nothing is known of it";
+            return "no round was observed, so it was not checked";
         }
         if (broken.isPresent()) {
             return "the assumption " + broken.get().assumption() + " broke in round "
-                    + (broken.get().round() + 1) + ", so nothing that is proved of it applies";
+                    + (broken.get().round() + 1) + ", so the proofs do not cover this run";
         }
         if (assumptions.isEmpty()) {
             return "the claims assume nothing about the network";
         }
         return "the assumption " + String.join(" and ", assumptions)
-                + " held in every round, so what is proved of it applies";
+                + " held in every round, so its proofs apply to this run";
     }
 
     private String promised(GoodPhaseFacts facts) {
         if (facts.good().isEmpty()) {
-            return "no good phase was seen to its end, so nothing is promised";
+            return "no complete good phase occurred, so termination is not guaranteed";
         }
         GoodPhaseWatch.Span span = facts.good().get();
         return "a good phase began in round " + (span.began() + 1) + ", so after round " + (span.ended() + 1) + " "
                 + facts.goal()
                 + (rounds.get(span.ended()).heard().size() < n
-                        ? " (whoever had stopped counts as a silent listener)"
+                        ? " (stopped processes count as listening but silent)"
                         : "");
     }
 }

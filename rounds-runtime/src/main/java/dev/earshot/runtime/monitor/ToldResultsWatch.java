@@ -77,7 +77,7 @@ final class ToldResultsWatch {
                 agreement.where(),
                 schedule.rounds().size(),
                 List.of(p),
-                p + " took the result " + StateFields.show(value) + ", which no process has put out");
+                p + " took the result " + StateFields.show(value) + ", which no process has output");
         return new Trace(trace.schedule(), trace.fields(), trace.states(), Optional.of(violation));
     }
 }

@@ -131,7 +131,7 @@ final class Contacts {
             saidSilent = null;
         } else {
             notices.say("waits for " + missing
-                    + ": it has no earlier journal, so all others must say where it may have voted");
+                    + ": it has no journal, so it needs all others to tell it in which instances it may have voted");
         }
     }
 }

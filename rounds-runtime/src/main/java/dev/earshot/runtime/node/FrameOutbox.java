@@ -58,8 +58,8 @@ final class FrameOutbox {
             if (out.size() <= Carrier.LARGEST - Wire.LARGEST_HEADER) {
                 return true;
             }
-            obstacle = "its frame has " + (out.size() - before + Wire.LARGEST_HEADER) + " bytes, and " + Carrier.LARGEST
-                    + " fit; let the round send less, such as hashes or keys";
+            obstacle = "its frame has " + (out.size() - before + Wire.LARGEST_HEADER) + " bytes, and the limit is "
+                    + Carrier.LARGEST + "; let the round send less, such as hashes or keys";
         } catch (RuntimeException e) {
             obstacle = e.getMessage();
         }

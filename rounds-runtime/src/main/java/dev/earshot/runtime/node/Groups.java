@@ -422,9 +422,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (wasLearning && !histories.isLearning()) {
             notices.say(
                     tells
-                            ? "has the results that its peers can tell it of the instances that it skips"
+                            ? "has fetched the results that its peers retain for the instances that it skips"
                             : "learns no results of the instances that it skips, since "
-                                    + context.protocol().name() + " does not take the word of one peer");
+                                    + context.protocol().name() + " does not accept a result from a single peer");
         }
         // shared inputs are offered until all have joined
         if (!settings.sharesInputs()) {

@@ -5,8 +5,8 @@ public final class NoResultException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     NoResultException(long instance) {
-        super(
-                "the member has no result in instance " + instance
-                        + ": it is over and no longer remembered, it gave way at a full member, or it is from before the member lost its journal; ask another member, or go on with a higher number");
+        super("the member has no result in instance " + instance
+                + ": the result is no longer retained, the instance was dropped at a full member, or the"
+                + " member has since lost its journal; ask another member, or go on with a higher number");
     }
 }

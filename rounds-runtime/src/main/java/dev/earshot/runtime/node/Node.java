@@ -181,7 +181,8 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
                 throw e;
             }
         } catch (MalformedException e) {
-            throw new RefusedException(who + " is no member: " + e.getMessage() + "; give each port to one program");
+            throw new RefusedException(
+                    who + " is not a member: " + e.getMessage() + "; check that no other program uses this port");
         } catch (IOException e) {
             MemberLog.debug(() -> "p" + process + " does not answer yet: " + e);
         }

@@ -27,4 +27,16 @@ public final class Nearest {
         List<String> near = to(typed, names);
         return near.isEmpty() ? "" : "; did you mean " + String.join(" or ", near) + "?";
     }
+
+    /**
+     * The same question, followed by advice: as a new sentence after the question, and else after a semicolon.
+     *
+     * @param advice begins with a word in lower case
+     */
+    public static String question(String typed, Collection<String> names, String advice) {
+        String question = question(typed, names);
+        return question.isEmpty()
+                ? "; " + advice
+                : question + " " + Character.toUpperCase(advice.charAt(0)) + advice.substring(1);
+    }
 }

@@ -340,8 +340,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         }
         while (!mail.isEmpty()) {
             if (left-- == 0) {
-                throw new RefusedException("at " + now + " ns rounds follow each other without end, since messages take"
-                        + " no time; let them take some");
+                throw new RefusedException(
+                        "at " + now + " ns rounds repeat without time passing; give messages a delay above zero");
             }
             int from = mail.sender();
             int to = mail.destination();

@@ -31,14 +31,15 @@ public final class UserPaths {
                 return literal;
             } else if (File.separatorChar == '/' && DRIVE_OR_SHARE.matcher(text).matches()) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is a path of Windows, and this system has no such drive");
+                        "'" + text + "' is a Windows path, and this system has no such drive");
             }
             String path = text.replace('\\', File.separatorChar);
             return path.equals("~") || path.startsWith("~/") || path.startsWith("~\\")
                     ? Path.of(System.getProperty("user.home"), path.substring(1))
                     : directory.resolve(path);
         } catch (InvalidPathException e) {
-            throw new IllegalArgumentException("'" + text + "' is no path on this system: " + e.getReason(), e);
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid path on this system: " + e.getReason(), e);
         }
     }
 }

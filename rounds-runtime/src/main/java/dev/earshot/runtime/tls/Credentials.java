@@ -50,7 +50,7 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
             check(files, chain, trust, name);
             if (!fits(entry.getPrivateKey(), chain[0])) {
                 throw new RefusedException("the key " + files.key().orElse(files.certificate())
-                        + " is not that of the certificate " + files + "; give the two that were made together");
+                        + " does not match the certificate " + files + "; give a matching key and certificate");
             }
             KeyStore store = emptyStore();
             store.setKeyEntry("own", entry.getPrivateKey(), NO_PASSWORD, chain);
@@ -58,8 +58,9 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
             keys.init(store, NO_PASSWORD);
             return new Credentials(keys.getKeyManagers(), trust);
         } catch (StackOverflowError e) {
-            throw new RefusedException("the certificate " + files + " or its authority is nested too deep to be one;"
-                    + " give PEM files, or a PKCS#12 store and its password");
+            throw new RefusedException(
+                    "the certificate " + files + " or its authority is nested too deep to be a certificate;"
+                            + " give PEM files, or a PKCS#12 store and its password");
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new RefusedException("the certificate " + files + " or its key cannot be used: " + e.getMessage()
                     + "; give PEM files, or a PKCS#12 store and its password");
@@ -102,8 +103,8 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
                 throw new RefusedException("the certificate " + files + " lacks the extended key usage clientAuth;"
                         + " a client needs that, and a member needs it beside serverAuth");
             }
-            throw new RefusedException("the certificate " + files + " is not one that the authority "
-                    + files.authority() + " has made for TLS clients; use the files of this group");
+            throw new RefusedException("the certificate " + files + " was not issued for TLS clients by the authority "
+                    + files.authority() + "; use the files of this group");
         }
         if (!names(chain[0]).contains(name)) {
             throw new RefusedException("the certificate " + files + " names " + names(chain[0]) + " and not " + name
@@ -161,8 +162,8 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
             return new KeyStore.PrivateKeyEntry(
                     KeyFactory.getInstance(algorithm).generatePrivate(key), chain);
         } catch (InvalidKeySpecException e) {
-            throw new RefusedException("the key " + file + " is no " + algorithm + " key, as that of the certificate "
-                    + files + " is; give the two that were made together");
+            throw new RefusedException("the key " + file + " is not of type " + algorithm + ", which the certificate "
+                    + files + " needs; give a matching key and certificate");
         }
     }
 

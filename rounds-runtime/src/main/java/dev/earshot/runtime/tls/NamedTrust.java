@@ -41,8 +41,9 @@ final class NamedTrust extends X509ExtendedTrustManager {
                         "it names " + Credentials.names(chain[0]) + " and not " + String.join(" or ", expected));
             }
         } catch (CertificateException e) {
-            String why =
-                    e.getCause() instanceof CertPathBuilderException ? "it is of another authority" : e.getMessage();
+            String why = e.getCause() instanceof CertPathBuilderException
+                    ? "it was issued by another authority"
+                    : e.getMessage();
             refused.accept("of " + chain[0].getSubjectX500Principal().getName() + ": " + why);
             throw new CertificateException("its certificate is refused: " + why, e);
         }

@@ -101,7 +101,8 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         for (String node : config.getStringList("nodes")) {
             Option<Address> address = AddressFromURIString.unapply(node);
             if (address.isEmpty() || !address.get().hasGlobalScope()) {
-                throw bad(config, "nodes", "'" + node + "' is no address, such as akka://application@10.0.0.1:25520");
+                throw bad(
+                        config, "nodes", "'" + node + "' is not an address, such as akka://application@10.0.0.1:25520");
             }
             nodes.add(address.get());
         }

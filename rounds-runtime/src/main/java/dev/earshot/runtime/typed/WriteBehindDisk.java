@@ -49,8 +49,9 @@ final class WriteBehindDisk implements Disk {
                 write.perform();
             }
         } catch (IOException e) {
-            throw new RefusedException("the journal " + disk + " cannot be written: " + e
-                    + "; all that the member has told is kept; start it again when the disk works and has room");
+            throw new RefusedException(
+                    "the journal " + disk + " cannot be written: " + e
+                            + "; nothing that the member has acknowledged is lost; restart it when the disk works and has room");
         } finally {
             writes.clear();
         }

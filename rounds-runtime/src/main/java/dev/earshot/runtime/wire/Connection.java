@@ -106,7 +106,7 @@ public final class Connection implements AutoCloseable {
             if (e instanceof MalformedException
                     || e instanceof SSLException && !(e.getCause() instanceof IOException)) {
                 throw new RefusedException(who + " does not fit: " + e.getMessage()
-                        + "; all of a group need the same group file, authority, algorithm and type of values");
+                        + "; all members and clients need the same group file, authority, algorithm and value type");
             }
             throw e;
         }
@@ -129,7 +129,7 @@ public final class Connection implements AutoCloseable {
                 throw new MalformedException(
                         length >>> 24 == TLS_ALERT
                                 ? "it speaks TLS, and the file here has no section tls"
-                                : "it does not speak Earshot's wire");
+                                : "it does not speak Earshot's wire protocol");
             }
             byte[] bytes = new byte[length];
             in.readFully(bytes);

@@ -41,7 +41,7 @@ public record Endpoint(String host, String bind, int port, int clientPort, int m
     /** Says that a port of it cannot be listened on. */
     public RefusedException unbound(int which, Throwable why) {
         return new RefusedException("cannot listen on " + bind + ":" + which + ": " + why.getMessage()
-                + "; see that this is an address of this machine, and that nothing runs on that port");
+                + "; check that the address belongs to this machine, and that the port is free");
     }
 
     /**

@@ -317,13 +317,13 @@ public final class Wire {
             inputs.read(new ByteReader(bytes));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
-                    StateFields.show(value) + " is no input of " + identity.text() + ": " + e.getMessage()
+                    StateFields.show(value) + " is not a valid input of " + identity.text() + ": " + e.getMessage()
                             + "; values(…) names the type of the values",
                     e);
         }
         if (bytes.length > LARGEST_INPUT) {
-            throw new IllegalArgumentException("an input of " + bytes.length + " bytes, and " + LARGEST_INPUT
-                    + " fit; propose its hash or its key");
+            throw new IllegalArgumentException("an input of " + bytes.length + " bytes, and the limit is "
+                    + LARGEST_INPUT + "; propose its hash or its key");
         }
         return new Frame.Input(process, group, instance, value);
     }

@@ -699,7 +699,7 @@ class GroupTest {
                         .policy(RoundPolicy.of((n, rounds) -> null))
                         .start())
                 .isInstanceOf(RefusedException.class)
-                .hasMessageEndingWith(" gives null for the timeouts of a process; it must return timeouts");
+                .hasMessageEndingWith(" returns null instead of the timeouts of a process");
     }
 
     @Test
@@ -737,8 +737,7 @@ class GroupTest {
         try (Group<Integer, Integer> group = Group.of(2, LAST_VOTING).start()) {
             assertThatThrownBy(() -> group.propose(java.util.Arrays.asList(1, null)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage(
-                            "the input of p1 is null; state has no null that code could tell from a value, so give one");
+                    .hasMessage("the input of p1 is null; give a value");
             assertThatThrownBy(() -> group.propose(null))
                     .isInstanceOf(NullPointerException.class)
                     .hasMessage("inputs");
@@ -840,8 +839,8 @@ class GroupTest {
 
             assertThatThrownBy(() -> group.propose(10, List.of(1, 2, 3)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("instance 10 after instance 10; instances are numbered upwards, so that no late message"
-                            + " of an old one is taken for one of a new one");
+                    .hasMessage("instance 10 after instance 10; instance numbers must increase, so that late messages"
+                            + " cannot reach a new instance");
             assertThat(await(group.propose(List.of(1, 2, 3))).instance()).isEqualTo(11);
         }
     }
@@ -865,7 +864,7 @@ class GroupTest {
         try (Group<Integer, Integer> group = Group.of(3, large).start()) {
             assertThatThrownBy(() -> group.propose(List.of(1, 2, 3)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("not as given: \"there are many\" is false of them");
+                    .hasMessageContaining("violate the precondition \"there are many\"");
         }
     }
 

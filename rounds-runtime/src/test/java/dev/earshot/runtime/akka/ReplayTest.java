@@ -266,8 +266,8 @@ class ReplayTest {
 
         assertThatThrownBy(() -> Replay.of(ONE_THIRD_RULE, schedule, LIMIT))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("the run is taken up in the state at the start of round 5, which may be unreachable, and"
-                        + " processes on Akka start with their inputs; replay it in lock-step");
+                .hasMessage("the run starts from a stored state in round 5, but processes on Akka can only start"
+                        + " from their inputs; replay it in lock-step");
     }
 
     /** Throws where it is told to. */

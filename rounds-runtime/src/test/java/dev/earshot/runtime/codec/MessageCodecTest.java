@@ -160,7 +160,7 @@ class MessageCodecTest {
 
         assertThatThrownBy(() -> CODEC.read(0, new ByteReader(out.take())))
                 .isInstanceOf(MalformedException.class)
-                .hasMessage("values are in one another deeper than 256");
+                .hasMessage("values are nested deeper than 256");
     }
 
     @Test
@@ -190,6 +190,6 @@ class MessageCodecTest {
 
         assertThatThrownBy(() -> written(message))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("Box.content() gives null in a message");
+                .hasMessageContaining("Box.content() returns null in a message");
     }
 }

@@ -397,10 +397,9 @@ class RoundMachineTest {
 
         assertThatThrownBy(() -> ProcessContext.of(flood, 3, Pid.of(0), POLICY))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage(
-                        "ToyFloodMin is synchronous: it assumes \"synchronous-crash(f)\" of every round and no process"
-                                + " can check that, so one late message can make its result wrong; to run it all the same,"
-                                + " acknowledge that (RoundPolicy.acknowledgingSynchrony)");
+                .hasMessage("ToyFloodMin is synchronous: it assumes \"synchronous-crash(f)\" in every round, so a"
+                        + " late message can make its result wrong; to run it anyway, use"
+                        + " RoundPolicy.acknowledgingSynchrony");
         assertThat(ProcessContext.of(flood, 3, Pid.of(0), POLICY.acknowledgingSynchrony()))
                 .isNotNull();
     }
@@ -411,7 +410,7 @@ class RoundMachineTest {
 
         assertThatThrownBy(() -> ProcessContext.of(flood, 3, Pid.of(0), POLICY.acknowledgingSynchrony()))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("ToyFloodMin is not made for this group: fewer than n crash (n = 3, f = 3)");
+                .hasMessage("ToyFloodMin cannot run in this group: fewer than n crash (n = 3, f = 3)");
         assertThatThrownBy(() -> ProcessContext.of(ONE_THIRD, 0, Pid.of(0), POLICY))
                 .isInstanceOf(RefusedException.class)
                 .hasMessage("a group of n = 0 processes; n >= 1");

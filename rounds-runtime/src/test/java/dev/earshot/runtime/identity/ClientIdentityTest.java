@@ -80,7 +80,7 @@ class ClientIdentityTest {
         assertThat(contacts.get(3).trouble()).contains("does not fit: the algorithm behaves differently");
         assertThat(contacts.get(4).trouble())
                 .contains("does not fit: the value type is `Integer` here and `Long` there");
-        assertThat(contacts.get(5).trouble()).contains("is no member");
+        assertThat(contacts.get(5).trouble()).contains("is not a member");
     }
 
     @Test

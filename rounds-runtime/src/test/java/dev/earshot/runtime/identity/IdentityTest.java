@@ -309,7 +309,7 @@ class IdentityTest {
         }
         assertThatThrownBy(() -> with("n", null)).hasMessage("its identity has no entry 'n'");
         assertThatThrownBy(() -> with("revision", "new"))
-                .hasMessage("its identity has the revision 'new', which is no number");
+                .hasMessage("its identity has the revision 'new', which is not a number");
         assertThatThrownBy(() -> Identity.read(new byte[Identity.LARGEST + 1]))
                 .hasMessage("its identity has 65537 bytes, and 65536 are allowed");
         assertThatThrownBy(() -> Identity.ofText("a\nworker")).hasMessage("it names no group and algorithm: a?worker");

@@ -299,10 +299,9 @@ class CutWatchTest {
     }
 
     private static String indeterminate(String difference) {
-        return "the code is not a function of its state: " + difference
-                + ", with the same inputs, messages and coins; what claims say of its states is not known to hold of what it does,"
-                + " so let it use nothing but its state, its messages and coin(): no clock, no random numbers, nothing that is"
-                + " shared";
+        return "the code is not a function of its state: " + difference + ", with the same inputs, messages and coins;"
+                + " use only the process's state, its messages and coin(), and no clock, random numbers or"
+                + " shared objects";
     }
 
     @Test
@@ -315,7 +314,7 @@ class CutWatchTest {
                 ToyCounting.Place.UPDATE,
                 "after 1 round x of p0 is 8 in the run, and 9 when it is executed again",
                 ToyCounting.Place.OUTPUT,
-                "after 1 round p0 has put out 9 in the run, and puts out 10 when it is executed again",
+                "after 1 round p0 output 9 in the run, but outputs 10 when it is executed again",
                 ToyCounting.Place.THROWS_FIRST,
                 "after 1 round ToyCounting.Step.update of p0 in round 1 threw IllegalStateException: counted in the run, and does"
                         + " not when it is executed again",
@@ -369,7 +368,7 @@ class CutWatchTest {
         assertThatThrownBy(watch::broken)
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith(
-                        "static field UPDATES of dev.earshot.specs.toy.ToyCounting changed while processes ran, or may have;");
+                        "static field UPDATES of dev.earshot.specs.toy.ToyCounting may have changed during the run,");
     }
 
     @Test

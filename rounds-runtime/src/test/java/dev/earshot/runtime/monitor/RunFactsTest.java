@@ -87,11 +87,11 @@ class RunFactsTest {
                         process(Cause.ENOUGH, ALL, ALL)));
 
         assertThat(String.join("\n", kept.lines()))
-                .contains("the assumption no-split held in every round, so what is proved of it applies")
-                .contains("no good phase was seen to its end, so nothing is promised");
+                .contains("the assumption no-split held in every round, so its proofs apply to this run")
+                .contains("no complete good phase occurred, so termination is not guaranteed");
         assertThat(broken.broken()).contains(new RunFacts.Broken("no-split", 1));
         assertThat(String.join("\n", broken.lines()))
-                .contains("the assumption no-split broke in round 2, so nothing that is proved of it applies");
+                .contains("the assumption no-split broke in round 2, so the proofs do not cover this run");
     }
 
     @Test
@@ -105,7 +105,7 @@ class RunFactsTest {
         assertThat(facts.lines())
                 .contains(
                         "rounds that satisfied each predicate: no round was seen",
-                        "safety: no round was seen, so nothing is known of it");
+                        "safety: no round was observed, so it was not checked");
     }
 
     @Test

@@ -195,9 +195,9 @@ class BeyondTheModelTest {
         start(Protocol.of(Listing::new, spec -> spec.given("inputs differ", g -> g.distinct(p -> p.x) == g.n())));
 
         assertThat(warningsOfP0())
-                .containsExactly("p0 cannot check \"inputs differ\", since it sees only its own input; nothing is"
-                        + " proved of an instance of Listing whose inputs break that, so check them before you"
-                        + " propose");
+                .containsExactly(
+                        "p0 cannot check \"inputs differ\", since it sees only its own input;"
+                                + " the proofs of Listing do not cover inputs that violate that, so check them before you propose");
     }
 
     @Test

@@ -84,7 +84,7 @@ class ReplacedDiskTest {
         awaitReady(0);
         assertThat(group.get(0).results()).hasSize(3);
         assertThat(group.notices)
-                .contains("p0 has the results that its peers can tell it of the instances that it skips");
+                .contains("p0 has fetched the results that its peers retain for the instances that it skips");
     }
 
     @Test
@@ -163,8 +163,8 @@ class ReplacedDiskTest {
         assertThat(group.lostAt(0)).hasToString("up to 1");
         assertThat(group.decide(1, 8)).startsWith(Reply.Kind.ABSENT);
         assertThat(group.notices)
-                .contains("p0 learns no results of the instances that it skips, since ToyCounting does not take the"
-                        + " word of one peer");
+                .contains("p0 learns no results of the instances that it skips, since ToyCounting does not accept"
+                        + " a result from a single peer");
         assertThat(formatAt(0))
                 .as("a bar that the note implies needs no new format")
                 .isEqualTo(2);

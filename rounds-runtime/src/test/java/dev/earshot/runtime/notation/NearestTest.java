@@ -32,4 +32,10 @@ class NearestTest {
         assertThat(Nearest.question("Benor", NAMES)).isEqualTo("; did you mean BenOr?");
         assertThat(Nearest.question("LastVote", NAMES)).isEqualTo("; did you mean LastVoting?");
     }
+
+    @Test
+    void advice_is_a_new_sentence_after_a_question_and_else_a_clause() {
+        assertThat(Nearest.question("Benor", NAMES, "see the list")).isEqualTo("; did you mean BenOr? See the list");
+        assertThat(Nearest.question("Paxos", NAMES, "see the list")).isEqualTo("; see the list");
+    }
 }

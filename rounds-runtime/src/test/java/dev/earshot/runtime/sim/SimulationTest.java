@@ -147,8 +147,7 @@ class SimulationTest {
         Episode.start(simulation, ONE_THIRD, 1, List.of(1, 2, 3, 4));
 
         assertThatThrownBy(() -> simulation.advance(LIMIT))
-                .hasMessage("at 0 ns rounds follow each other without end, since messages take no time; let them take"
-                        + " some");
+                .hasMessage("at 0 ns rounds repeat without time passing; give messages a delay above zero");
     }
 
     @Test
@@ -159,8 +158,8 @@ class SimulationTest {
                 new Simulation<>(large, 3, timeout(1000), Faults.seeded(1), 0);
 
         assertThatThrownBy(() -> Episode.start(simulation, large, 1, List.of(1, 2, 3)))
-                .hasMessage("the inputs 1,2,3 of ToyOneThirdRule are not as given: \"there are many\" is false of them,"
-                        + " and nothing is claimed of such runs");
+                .hasMessage("the inputs 1,2,3 of ToyOneThirdRule violate the precondition \"there are many\", so the"
+                        + " claims do not cover such a run");
     }
 
     @Test

@@ -228,6 +228,6 @@ class ToldResultsTest {
                 .allSatisfy(episode -> assertThat(episode.broken())
                         .map(it ->
                                 it.violation().claim() + ": " + it.violation().falsePart())
-                        .contains("agreement: p3 took the result false, which no process has put out"));
+                        .contains("agreement: p3 took the result false, which no process has output"));
     }
 }

@@ -87,7 +87,7 @@ class TextFileTest {
         assertThat(UserPaths.resolve(folder, "data\\a.csv")).isEqualTo(folder.resolve("data/a.csv"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> UserPaths.resolve(folder, "D:\\data\\a.csv"))
-                .withMessage("'D:\\data\\a.csv' is a path of Windows, and this system has no such drive");
+                .withMessage("'D:\\data\\a.csv' is a Windows path, and this system has no such drive");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> UserPaths.resolve(folder, "D:\temp\new"))
                 .withMessageStartingWith("the path 'D:?emp?ew' has a control character");

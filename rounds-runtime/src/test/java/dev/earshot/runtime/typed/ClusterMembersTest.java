@@ -37,8 +37,8 @@ class ClusterMembersTest {
         ActorTestKit kit = Members.kit("earshot.member.nodes = [\"10.0.0.1:25520\"]");
         try {
             assertThat(failureOf(kit, voting().create("votes", 1, 0)))
-                    .hasMessageEndingWith("nodes is '[10.0.0.1:25520]': '10.0.0.1:25520' is no address,"
-                            + " such as akka://application@10.0.0.1:25520");
+                    .hasMessageEndingWith("nodes is '[10.0.0.1:25520]': '10.0.0.1:25520' is not an address, such as"
+                            + " akka://application@10.0.0.1:25520");
         } finally {
             kit.shutdownTestKit();
         }

@@ -72,8 +72,8 @@ class LastingMistakesTest {
             assertThatThrownBy(large::join)
                     .cause()
                     .isInstanceOf(ProcessFailure.class)
-                    .hasMessageMatching(
-                            "p0 cannot send a message: its frame has 2600.. bytes, and 250000 fit; let the round send less, such as hashes or keys");
+                    .hasMessageMatching("p0 cannot send a message: its frame has 2600.. bytes, and the limit is 250000;"
+                            + " let the round send less, such as hashes or keys");
             assertThat(fitting.join()).hasSize(1200);
             assertThatThrownBy(ended.toCompletableFuture()::join)
                     .cause()

@@ -147,9 +147,9 @@ class ConnectionTest {
         assertThatThrownBy(() -> tls(files(authority, "p0", "h", Duration.ofHours(-1)), "p0"))
                 .hasMessageEndingWith("and not now; renew it, or set the clock");
         assertThatThrownBy(() -> tls(new KeyFiles(good.authority(), foreign.certificate(), foreign.key(), ""), "p0"))
-                .hasMessageContaining("is not one that the authority");
+                .hasMessageContaining("was not issued for TLS clients by the authority");
         assertThatThrownBy(() -> tls(new KeyFiles(good.authority(), good.certificate(), foreign.key(), ""), "p0"))
-                .hasMessageContaining("is not that of the certificate");
+                .hasMessageContaining("does not match the certificate");
     }
 
     @Test

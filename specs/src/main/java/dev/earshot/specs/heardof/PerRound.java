@@ -259,9 +259,8 @@ public final class PerRound {
 
     private static void checkFraction(String factory, int numerator, int denominator) {
         if (numerator < 0 || numerator >= denominator) {
-            throw new ProtocolException(factory + "(" + numerator + ", " + denominator + "): no set of processes is"
-                    + " more than " + numerator + "/" + denominator + " of all, or every set is;"
-                    + " 0 <= numerator < denominator");
+            throw new ProtocolException(factory + "(" + numerator + ", " + denominator + "): the fraction " + numerator
+                    + "/" + denominator + " is out of range; expected 0 <= numerator < denominator");
         }
     }
 

@@ -93,7 +93,7 @@ public final class PredicateNames {
         }
         if (numerator >= denominator) {
             throw new IllegalArgumentException(
-                    name + "(" + numerator + "/" + denominator + "): the fraction is to be less than 1");
+                    name + "(" + numerator + "/" + denominator + "): the fraction must be less than 1");
         }
         return name.equals("more-than")
                 ? PerRound.moreThan(numerator, denominator)

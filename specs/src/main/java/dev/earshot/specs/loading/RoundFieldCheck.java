@@ -53,7 +53,7 @@ public final class RoundFieldCheck {
                 for (Field field : c.getDeclaredFields()) {
                     if (isState.test(field, made)) {
                         throw new ProtocolException("field " + field.getName() + " of " + c.getName()
-                                + " would be state hidden in a round; make it a field of the process");
+                                + " is state inside a round, which is not allowed; make it a field of the process");
                     }
                 }
             }
@@ -63,9 +63,9 @@ public final class RoundFieldCheck {
             for (Field field : c.getDeclaredFields()) {
                 // a constructor could choose the rounds by a parameter
                 if (holdsRounds(field) && (hasParameters || !isOfPhase(read(field, sample), host))) {
-                    throw new ProtocolException(
-                            "field " + field.getName() + " of " + c.getName()
-                                    + " holds rounds, which only an algorithm without parameters may do, for those of its phase, alone or in a List.of; make them in rounds()");
+                    throw new ProtocolException("field " + field.getName() + " of " + c.getName()
+                            + " holds rounds; create them in rounds() (only an algorithm without parameters may keep"
+                            + " its phase's rounds in a field, alone or in a List.of)");
                 }
             }
         }

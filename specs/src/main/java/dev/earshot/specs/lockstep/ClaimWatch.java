@@ -120,7 +120,7 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
     private void refuse(Lockstep<P> run, Optional<Global<P>> before, Object[][] kept) {
         refuseRepeated(run, before, kept);
         throw new ProtocolException("a claim of " + protocol.name() + " changed a state at the start of round "
-                + run.round() + ", and did not when it was asked again; claims are to read states");
+                + run.round() + ", but not when it was evaluated again; claims must only read states");
     }
 
     /** Asks each claim again, and refuses the first that changes a state. */

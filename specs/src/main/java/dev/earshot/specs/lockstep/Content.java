@@ -92,7 +92,7 @@ public final class Content {
     private record Shape(List<Field> fields, String change, boolean comparesIdentity) {
         /** Why its objects cannot be compared by content, or null. */
         String obstacle() {
-            return change == null && comparesIdentity ? "has no equals but that of Object" : change;
+            return change == null && comparesIdentity ? "does not override equals" : change;
         }
     }
 
@@ -223,7 +223,7 @@ public final class Content {
 
     private static ProtocolException refused(Object value, String obstacle) {
         return new ProtocolException("a value of " + value.getClass().getName() + " in a state or a message " + obstacle
-                + ", so states cannot be told apart by what they hold; use primitives, boxed numbers, enums, strings,"
+                + ", so states cannot be compared by value; use primitives, boxed numbers, enums, strings,"
                 + " Pid, PidSet, Optional, and records, arrays and collections of these");
     }
 

@@ -404,8 +404,8 @@ public final class Domains {
         ValueType type = place.type();
         return owner + " of type "
                 + (type.kind() == ValueKind.VARIABLE ? type : type.raw().getTypeName()) + place.where()
-                + ", of which no small domain is known; " + purpose
-                + " takes booleans, whole numbers, enums, processes,"
-                + " the algorithm's values, and records, options and collections of these";
+                + ", whose values cannot be enumerated; " + purpose
+                + " takes booleans, whole numbers, enums, processes, the algorithm's values, and records,"
+                + " options and collections of these";
     }
 }

@@ -192,8 +192,8 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     private HeardOfSets knownToBeAltered() {
         if (!altering) {
             throw new IllegalStateException(
-                    "safelyHeard() and safelyHeardCount() ask which messages arrived as they were"
-                            + " sent, and no assumption says how messages may be altered: assume a predicate of ValueFaults");
+                    "safelyHeard() and safelyHeardCount() need an assumption on how messages may be altered;"
+                            + " assume a predicate of ValueFaults");
         }
         return known();
     }
@@ -202,7 +202,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     HeardOfSets known() {
         if (heardOf == null) {
             throw new IllegalStateException("the heard-of sets of round " + round
-                    + " are asked for where there are none: heard() and heardCount() are for assumptions, good phases,"
+                    + " are not available here; use heard() and heardCount() only in assumptions, good phases,"
                     + " and the earlier state of a step");
         }
         return heardOf;

@@ -158,11 +158,11 @@ public final class Inputs {
      */
     public void requireNoNull(Object input) {
         if (input == null && type != Void.class) {
-            throw new IllegalArgumentException("an input is missing; nothing is claimed of such runs");
+            throw new IllegalArgumentException("an input is missing; the claims do not cover such runs");
         }
         if (Content.holdsNull(input)) {
             throw new IllegalArgumentException("the input " + StateFields.show(input)
-                    + " holds null; nothing is claimed of such runs, so use an Optional");
+                    + " holds null; the claims do not cover such runs, so use an Optional");
         }
     }
 }

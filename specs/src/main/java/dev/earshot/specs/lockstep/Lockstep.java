@@ -489,8 +489,8 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         } catch (Throwable e) {
             Thrown.refuseOfMachine(e);
             throw new ProtocolException(
-                    enough(host) + " of " + p + " threw " + Thrown.text(e) + " where it had heard of " + heardOf
-                            + ", so a run would fail that asks then; let it be defined of every part of what is sent",
+                    enough(host) + " of " + p + " threw " + Thrown.text(e) + " after hearing " + heardOf
+                            + "; enough() must accept any subset of the messages",
                     e);
         }
         protocol.fields().firstDifference(process, kept).ifPresent(field -> {
@@ -554,10 +554,8 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     }
 
     private ProtocolException changed(String who, String field, int p) {
-        return new ProtocolException(
-                who + " changed field " + field + " of p" + p + " at the start of round " + (round + 1)
-                        + "; claims, conditions and outputs read states, which only update changes: what is said after that is"
-                        + " said of another run");
+        return new ProtocolException(who + " changed field " + field + " of p" + p + " at the start of round "
+                + (round + 1) + "; claims, conditions and output() must not change the state");
     }
 
     /** The field values of all processes, by process and field; for a stopped process, its last ones. */

@@ -76,7 +76,7 @@ final class Messages {
                     + " of " + protocol.name() + " cannot be altered into " + StateFields.show(one.message());
             Object original = sent(one.sender().index(), one.receiver().index());
             if (original == null) {
-                throw new Lockstep.Unalterable(what + ": none was sent, and nothing is forged");
+                throw new Lockstep.Unalterable(what + ": none was sent, and messages cannot be forged");
             }
             if (Content.same(original, one.message())) {
                 throw new Lockstep.Unalterable(what + ": that is what was sent");
@@ -88,7 +88,7 @@ final class Messages {
                                 + protocol.roundName(round));
             }
             if (Content.holdsNull(one.message())) {
-                throw new Lockstep.Unalterable(what + ": it holds null, and no message does that arrives altered");
+                throw new Lockstep.Unalterable(what + ": an altered message must not hold null");
             }
             keep(one.message());
         }
@@ -120,7 +120,7 @@ final class Messages {
             if (!Snapshot.of(message, protocol.type()).equals(held)) {
                 throw new ProtocolException(protocol.name() + "." + protocol.roundName(round) + ".update of p" + p
                         + " changed a message of type " + message.getClass().getTypeName()
-                        + ", which others may hear as well; messages are immutable: change a copy");
+                        + ", which other processes may also receive; messages are immutable: change a copy");
             }
         });
     }

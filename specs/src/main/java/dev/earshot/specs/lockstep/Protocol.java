@@ -107,7 +107,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         if (sample == null || sample == maker.get()) {
             throw new ProtocolException("the supplier of processes gives "
                     + (sample == null ? "null" : sample.getClass().getName() + " twice the same object")
-                    + "; it makes a new process at each call, as in Protocol.of(() -> new OneThirdRule<Integer>())");
+                    + "; it must return a new process at each call, as in Protocol.of(() -> new"
+                    + " OneThirdRule<Integer>())");
         }
         this.type = (Class<P>) sample.getClass();
         this.scope = within == null ? TypeResolver.of(type) : within;
@@ -217,7 +218,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public static Protocol<?> of(Class<?> type, Map<String, Integer> parameters) {
         if (!RoundProcess.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
-            throw new ProtocolException(type.getName() + " is no protocol: a protocol is a concrete subclass of "
+            throw new ProtocolException(type.getName() + " is not a protocol; expected a concrete subclass of "
                     + RoundProcess.class.getName());
         }
         return LinkageErrorAdvice.linked("class " + type.getName(), () -> of(maker(type, parameters)));
@@ -349,8 +350,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             constructor.setAccessible(true);
             return (Specification<? super P>) make(constructor);
         } catch (NoSuchMethodException e) {
-            throw new ProtocolException(
-                    nested.getName() + " is to be a static class with a constructor without parameters", e);
+            throw new ProtocolException(nested.getName() + " must be a static class with a no-argument constructor", e);
         }
     }
 
@@ -396,9 +396,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private static int withinLimits(Field parameter, int value) {
         if (Math.abs((long) value) > Limits.PARAMETER) {
             throw new ProtocolException("parameter " + parameter.getName() + " of "
-                    + parameter.getDeclaringClass().getSimpleName() + " is " + value + "; parameters are from -"
-                    + Limits.PARAMETER + " to " + Limits.PARAMETER
-                    + ", so that small multiples of them are computed without overflow");
+                    + parameter.getDeclaringClass().getSimpleName() + " is " + value + "; it must be between -"
+                    + Limits.PARAMETER + " and " + Limits.PARAMETER + ", to rule out integer overflow");
         }
         return value;
     }
@@ -490,7 +489,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         public void start(ProcessHost<?> host, Object input) {
             if (Content.holdsNull(input)) {
                 throw new IllegalStateException(name() + " is handed " + StateFields.show(input)
-                        + ", and an input must hold no null; use Optional");
+                        + ", but an input must not hold null; use Optional");
             }
             if (pristine == null) {
                 pristine = make();
@@ -665,7 +664,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             if (missing || Content.namesBeyond(inputs.get(p), inputs.size())) {
                 throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))
                         + ", is " + (missing ? "missing" : "about a process outside p0..p" + (inputs.size() - 1))
-                        + "; nothing is claimed of such runs");
+                        + "; the claims do not cover such runs");
             }
             this.inputs.requireNoNull(inputs.get(p));
         }
@@ -673,7 +672,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         givenBrokenBy(inputs).ifPresent(broken -> {
             throw new IllegalArgumentException("the inputs "
                     + inputs.stream().map(StateFields::show).collect(Collectors.joining(",")) + " of " + name()
-                    + " are not as given: \"" + broken + "\" is false of them, and nothing is claimed of such runs");
+                    + " violate the precondition \"" + broken + "\", so the claims do not cover such a run");
         });
     }
 
@@ -744,9 +743,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     /** The error for finding no inputs that satisfy the {@code given} conditions. */
     public ProtocolException noneGiven(int n) {
         return new ProtocolException("no inputs of " + name() + " among " + n + " were found in " + TRIES
-                + " tries that are as given: "
+                + " tries that satisfy the preconditions "
                 + spec.given().stream().map(given -> '"' + given.name() + '"').collect(Collectors.joining(", "))
-                + "; made-up inputs are a few small values, so let init() make such a state of some, or give inputs"
-                + " yourself where a run takes them");
+                + "; generated inputs are a few small values, so let init() derive such a state from them,"
+                + " or give the inputs yourself");
     }
 }

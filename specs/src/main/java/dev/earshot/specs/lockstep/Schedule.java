@@ -254,7 +254,7 @@ public record Schedule(
         Lockstep<P> run = start(of);
         Optional<String> given = start.isPresent() ? Optional.empty() : of.brokenGiven(run.now());
         if (given.isPresent()) {
-            return Optional.of("the initial state is not as given: \"" + given.get() + "\" is false of it");
+            return Optional.of("the initial state violates the precondition \"" + given.get() + "\"");
         }
         for (int r = 0; r < rounds.size() && !assumptions.isEmpty(); r++) {
             run.now().hearing(rounds.get(r));

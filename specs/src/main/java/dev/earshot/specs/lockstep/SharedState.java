@@ -122,10 +122,9 @@ final class SharedState {
         look();
         String place = changed.get() != null ? changed.get() : captured;
         if (place != null) {
-            throw new ProtocolException(place
-                    + " changed while processes ran, or may have; those of one JVM share it and others do not, so what is"
-                    + " seen here does not hold of processes that run apart: make it a field of the process, or send it;"
-                    + " compute constants when the class is initialised, not when they are first used");
+            throw new ProtocolException(
+                    place + " may have changed during the run, and processes in different JVMs would not share it;"
+                            + " make it a field of the process, or initialise it with its class if it is a constant");
         }
     }
 }

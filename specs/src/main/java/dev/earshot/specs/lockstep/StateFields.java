@@ -122,8 +122,8 @@ public final class StateFields<P> {
             return new StateFields<>(type, scope, fields, constants);
         }
         if (!fields.isEmpty()) {
-            throw new ProtocolException(named(fields.get(0))
-                    + " would be state of a sequence, which has no round to change it; move it into a part");
+            throw new ProtocolException(
+                    named(fields.get(0)) + " is state outside the parts of a sequence; move it into a part");
         }
         return new StateFields<>(ofPart(type, scope, SequenceSide.FIRST), ofPart(type, scope, SequenceSide.SECOND));
     }

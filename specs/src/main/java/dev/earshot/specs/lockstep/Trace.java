@@ -130,8 +130,8 @@ public record Trace(
                         .isEmpty()) {
             throw new ProtocolException("the constraint \"" + broken.get().name() + "\" at "
                     + ProtocolException.place(broken.get().where())
-                    + " becomes false during a run, which then refutes nothing; a constraint speaks of parameters and"
-                    + " n() only: say it with given or assume");
+                    + " becomes false during a run; a constraint may depend only on parameters and n(), so use"
+                    + " given or assume instead");
         }
         Schedule executed = schedule.first(done).with(coins.made());
         return new Trace(executed, protocol.fields().names(), RecordAttachment.attach(states, protocol), violation);

@@ -44,10 +44,9 @@ public record Violation(String claim, StackTraceElement where, int round, List<P
                 round,
                 processes,
                 "the code is not a function of its state: after " + round + (round == 1 ? " round " : " rounds ")
-                        + difference
-                        + ", with the same inputs, messages and coins; what claims say of its states is not known to hold"
-                        + " of what it does, so let it use nothing but its state, its messages and coin(): no clock, no"
-                        + " random numbers, nothing that is shared");
+                        + difference + ", with the same inputs, messages and coins;"
+                        + " use only the process's state, its messages and coin(), and no clock, random numbers or"
+                        + " shared objects");
     }
 
     /** A claim was broken in a run, but not in the same way when its schedule was executed again. */

@@ -76,7 +76,7 @@ final class Exercise<P extends RoundProcess<?, ?>> {
             times++;
         } else {
             notFound++;
-            obstacle = Optional.of("the heard-of sets found do not satisfy what they were to");
+            obstacle = Optional.of("the generated heard-of sets do not satisfy the condition");
         }
     }
 

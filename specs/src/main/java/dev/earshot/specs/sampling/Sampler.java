@@ -68,7 +68,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
     public static <P extends RoundProcess<?, ?>> Sampler<P> of(Protocol<P> protocol, int n) {
         atLeast(1, n, "processes");
         protocol.brokenConstraint(n).ifPresent(broken -> {
-            throw new IllegalArgumentException(protocol.name() + " is not for this group: " + broken);
+            throw new IllegalArgumentException(protocol.name() + " cannot run in this group: " + broken);
         });
         int rounds = Math.max(8, 4 * protocol.rounds().size());
         return new Sampler<>(protocol, n, 2, rounds, 1000, 0, Optional.empty(), 4);

@@ -59,8 +59,9 @@ public final class TotalOrderCheck {
         views.forEach(view -> inputs.forEach(input -> collect(view, input, values)));
         values.forEach((variable, all) -> fault(all).ifPresent(fault -> {
             throw new IllegalArgumentException("the inputs hold values of " + variable.getName() + " of which " + fault
-                    + "; proofs assume a total order that is consistent with equals, so nothing is claimed of such"
-                    + " runs: normalise the values, or use a type whose compareTo is 0 exactly for equal ones");
+                    + "; proofs assume a total order that is consistent with equals, so the claims do not"
+                    + " cover such runs: normalise the values, or use a type whose compareTo is 0 exactly for"
+                    + " equal ones");
         }));
     }
 

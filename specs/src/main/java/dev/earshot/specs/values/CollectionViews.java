@@ -73,7 +73,7 @@ final class CollectionViews {
             return type.getMethod("getObject", Object.class, long.class).invoke(unsafe, owner, offset);
         } catch (ReflectiveOperationException e) {
             throw Uncopyable.refusal(
-                    "a view, and this JVM does not tell what it shows; copy the view into a new collection");
+                    "a view whose backing collection this JVM does not reveal; copy the view into a new collection");
         }
     }
 }

@@ -278,8 +278,7 @@ class PerRoundTest {
     void a_fraction_is_less_than_one_and_not_negative() {
         assertThatThrownBy(() -> PerRound.moreThan(3, 3))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("moreThan(3, 3): no set of processes is more than 3/3 of all, or every set is;"
-                        + " 0 <= numerator < denominator");
+                .hasMessage("moreThan(3, 3): the fraction 3/3 is out of range; expected 0 <= numerator < denominator");
         assertThatThrownBy(() -> PerRound.uniformMoreThan(-1, 3)).isInstanceOf(ProtocolException.class);
     }
 }

@@ -46,6 +46,6 @@ class PredicateNamesTest {
         }
         assertThatThrownBy(() -> PredicateNames.predicate("more-than(3/3)"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("more-than(3/3): the fraction is to be less than 1");
+                .hasMessage("more-than(3/3): the fraction must be less than 1");
     }
 }

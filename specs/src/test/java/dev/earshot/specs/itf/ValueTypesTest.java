@@ -236,7 +236,7 @@ class ValueTypesTest {
         assertThat(nests.inputs().isKnown()).isFalse();
         assertThatThrownBy(() -> Domains.ofMessages(nests, 0, 2, List.of(0)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Nest (at Nest.rest), of which no small domain is known");
+                .hasMessageContaining("Nest (at Nest.rest), whose values cannot be enumerated");
     }
 
     @Test

@@ -68,8 +68,8 @@ class AlteredTest {
 
         assertThatThrownBy(() -> state.safelyHeardCount(state.at(P0)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("safelyHeard() and safelyHeardCount() ask which messages arrived as they were sent, and no"
-                        + " assumption says how messages may be altered: assume a predicate of ValueFaults");
+                .hasMessage("safelyHeard() and safelyHeardCount() need an assumption on how messages may be altered;"
+                        + " assume a predicate of ValueFaults");
     }
 
     @Test
@@ -93,10 +93,10 @@ class AlteredTest {
         Lockstep<ToyLastVoting<Integer>> toOne = Lockstep.start(voting, List.of(0, 0, 1));
         assertThatThrownBy(() -> toOne.step(altered(all, new Altered(P1, P2, 1))))
                 .isInstanceOf(Lockstep.Unalterable.class)
-                .hasMessageEndingWith("none was sent, and nothing is forged");
+                .hasMessageEndingWith("none was sent, and messages cannot be forged");
         assertThatThrownBy(() -> toOne.step(altered(all, new Altered(P0, P2, new ToyLastVoting.Stamped<>(null, 0)))))
                 .isInstanceOf(Lockstep.Unalterable.class)
-                .hasMessageEndingWith("it holds null, and no message does that arrives altered");
+                .hasMessageEndingWith("an altered message must not hold null");
     }
 
     @Test

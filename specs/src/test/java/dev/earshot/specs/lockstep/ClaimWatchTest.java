@@ -95,8 +95,9 @@ class ClaimWatchTest {
                         + " start of round 1: .*");
         assertThatThrownBy(() -> check(g -> g.forAll(p -> g.heard(p, p)), 5))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageEndingWith("the heard-of sets of round 0 are asked for where there are none: heard() and"
-                        + " heardCount() are for assumptions, good phases, and the earlier state of a step");
+                .hasMessageEndingWith(
+                        "the heard-of sets of round 0 are not available here;"
+                                + " use heard() and heardCount() only in assumptions, good phases, and the earlier state of a step");
     }
 
     @Test
@@ -130,9 +131,8 @@ class ClaimWatchTest {
                 .as(what)
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageMatching(
-                        "claim \"writes\" at ClaimWatchTest\\.java:\\d+ changed field x of p0 at the start of round"
-                                + " [12]; claims, conditions and outputs read states, which only update changes: what is"
-                                + " said after that is said of another run");
+                        "claim \"writes\" at ClaimWatchTest\\.java:\\d+ changed field x of p0 at the start of"
+                                + " round [12]; claims, conditions and output() must not change the state");
     }
 
     @Test

@@ -183,15 +183,16 @@ class ContentTest {
         assertThatThrownBy(() -> Content.key(new Numbers(1)))
                 .hasMessageContaining("is a java.util.HashSet, which is not known to be immutable");
 
-        assertThatThrownBy(() -> Content.key(new Itself())).hasMessageContaining("has no equals but that of Object");
+        assertThatThrownBy(() -> Content.key(new Itself())).hasMessageContaining("does not override equals");
 
         assertThatThrownBy(() -> Content.key(Optional.of(List.of(new StringBuilder()))))
                 .hasMessageContaining("a value of java.lang.StringBuilder");
         assertThatThrownBy(() -> Content.key(Counter.ONLY))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage(
-                        "a value of " + Counter.class.getName()
-                                + " in a state or a message has a field that is not final, count, so states cannot be told apart by what they hold; use primitives, boxed numbers, enums, strings, Pid, PidSet, Optional, and records, arrays and collections of these");
+                .hasMessage("a value of " + Counter.class.getName()
+                        + " in a state or a message has a field that is not final, count, so states cannot be"
+                        + " compared by value; use primitives, boxed numbers, enums, strings, Pid, PidSet,"
+                        + " Optional, and records, arrays and collections of these");
     }
 
     @Test

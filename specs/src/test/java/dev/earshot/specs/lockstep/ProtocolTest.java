@@ -58,8 +58,8 @@ class ProtocolTest {
         assertRefused(
                 ToyFloodMin.class,
                 Map.of("f", 1 << 25),
-                "parameter f of ToyFloodMin is 33554432; parameters are from -16777216 to 16777216, so that small"
-                        + " multiples of them are computed without overflow");
+                "parameter f of ToyFloodMin is 33554432; it must be between -16777216 and 16777216, to"
+                        + " rule out integer overflow");
         assertRefused(ToyBenOr.class, Map.of("g", 2), "ToyBenOr has no parameter g; it has none");
     }
 
@@ -90,12 +90,13 @@ class ProtocolTest {
         assertRefused(
                 String.class,
                 Map.of(),
-                "java.lang.String is no protocol: a protocol is a concrete subclass of dev.earshot.specs.RoundProcess");
+                "java.lang.String is not a protocol; expected a concrete subclass of"
+                        + " dev.earshot.specs.RoundProcess");
         assertRefused(
                 NotConcrete.class,
                 Map.of(),
                 NotConcrete.class.getName()
-                        + " is no protocol: a protocol is a concrete subclass of dev.earshot.specs.RoundProcess");
+                        + " is not a protocol; expected a concrete subclass of dev.earshot.specs.RoundProcess");
         assertRefused(
                 WithoutConstructor.class,
                 Map.of("f", 1),
@@ -170,7 +171,7 @@ class ProtocolTest {
         assertThatThrownBy(() -> Protocol.of(Unconstructible::new))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(Unconstructible.Claims.class.getName()
-                        + " is to be a static class with a constructor without parameters");
+                        + " must be a static class with a no-argument constructor");
     }
 
     static final class Unspecified extends StateFieldsTest.Plain<Integer> {}
@@ -199,8 +200,8 @@ class ProtocolTest {
         assertThatThrownBy(() -> Protocol.of(() -> one))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("the supplier of processes gives " + Unspecified.class.getName()
-                        + " twice the same object; it makes a new process at each call, as in"
-                        + " Protocol.of(() -> new OneThirdRule<Integer>())");
+                        + " twice the same object; it must return a new process at each call, as in Protocol.of(()"
+                        + " -> new OneThirdRule<Integer>())");
         assertThatThrownBy(() -> Protocol.<Unspecified>of(() -> null))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith("the supplier of processes gives null; ");
@@ -280,10 +281,9 @@ class ProtocolTest {
         assertUnreadable(Protocol.of(Listing::new).inputs(), "1", "input \"1\" is not a List");
         assertThatThrownBy(() -> Protocol.of(Listing::new).inputs().domain(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "inputs are of type java.lang.Thread, of which no small domain is known; making them up takes"
-                                + " booleans, whole numbers, enums, processes, the algorithm's values, and records, options and collections of"
-                                + " these");
+                .hasMessage("inputs are of type java.lang.Thread, whose values cannot be enumerated;"
+                        + " making them up takes booleans, whole numbers, enums, processes, the algorithm's"
+                        + " values, and records, options and collections of these");
         assertThatThrownBy(() -> truths.domain(0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("0 input values asked for; at least 1");

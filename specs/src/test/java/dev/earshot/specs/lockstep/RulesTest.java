@@ -120,21 +120,21 @@ class RulesTest {
 
         assertThatThrownBy(run::checkOutputs)
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage(
-                        "Sending.output changed field x of p1 at the start of round 2; claims, conditions and outputs"
-                                + " read states, which only update changes: what is said after that is said of another run");
+                .hasMessage("Sending.output changed field x of p1 at the start of round 2;"
+                        + " claims, conditions and output() must not change the state");
     }
 
     @Test
     void code_that_throws_is_named_with_its_round_and_process() {
         assertThrown(
                 List.of(0, 2),
-                "Sending.Only.send of p1 in round 1 threw IllegalStateException: a second send in one round; a process"
-                        + " sends at most once to each process: use sendEach(q -> …) for different messages to different processes");
+                "Sending.Only.send of p1 in round 1 threw IllegalStateException: a process may send only"
+                        + " once to each process in a round; use sendEach(q -> …) for different messages to"
+                        + " different processes");
         assertThrown(
                 List.of(0, 3),
-                "Sending.Only.send of p1 in round 1 threw NullPointerException: a null message; send nothing, or a message"
-                        + " that says there is nothing");
+                "Sending.Only.send of p1 in round 1 threw NullPointerException: the message is null;"
+                        + " send nothing, or an empty Optional");
         assertThrown(List.of(0, 6), "Sending.Only.send of p1 in round 1 threw IllegalStateException: on purpose");
         assertThrown(List.of(0, 7), "Sending.Only.update of p1 in round 1 threw AssertionError: a broken assertion");
     }

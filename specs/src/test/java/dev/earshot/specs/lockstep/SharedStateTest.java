@@ -341,10 +341,8 @@ class SharedStateTest {
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(
                         "static field " + it.field() + " of " + it.declaring().getName()
-                                + " changed while processes ran, or may have; those of one JVM share it and others do"
-                                + " not, so what is seen here does not hold of processes that run apart: make it a"
-                                + " field of the process, or send it; compute constants when the class is initialised,"
-                                + " not when they are first used");
+                                + " may have changed during the run, and processes in different JVMs would not share it;"
+                                + " make it a field of the process, or initialise it with its class if it is a constant");
     }
 
     @ParameterizedTest
@@ -379,7 +377,7 @@ class SharedStateTest {
 
         assertThatThrownBy(() -> Sampler.of(remembering, 2).runs(1).sample())
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageStartingWith("what claim \"at first\" captures changed while processes ran,");
+                .hasMessageStartingWith("what claim \"at first\" captures may have changed during the run,");
         assertThat(Sampler.of(reading, 2).runs(1).sample().failure()).isEmpty();
     }
 
@@ -438,6 +436,6 @@ class SharedStateTest {
         assertThatThrownBy(() -> run.step(HeardOfSets.complete(2)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("Scribbling.Write.update of p0 changed a message of type " + Note.class.getName()
-                        + ", which others may hear as well; messages are immutable: change a copy");
+                        + ", which other processes may also receive; messages are immutable: change a copy");
     }
 }

@@ -524,7 +524,7 @@ class StateFieldsTest {
         assertThatThrownBy(() -> Protocol.of(RoundThatCaptures::new))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("field val$calls of " + RoundThatCaptures.class.getName()
-                        + "$1Counting would be state hidden in a round; make it a field of the process");
+                        + "$1Counting is state inside a round, which is not allowed; make it a field of the process");
 
         int[] shared = new int[1];
         int one = 1;
@@ -550,6 +550,6 @@ class StateFieldsTest {
         assertThatThrownBy(() -> Protocol.of(maker))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("field " + field + " of " + round.getName()
-                        + " would be state hidden in a round; make it a field of the process");
+                        + " is state inside a round, which is not allowed; make it a field of the process");
     }
 }

@@ -160,8 +160,8 @@ class SamplerTest {
         assertThat(trace.violation().orElseThrow().claim()).isEqualTo(Violation.DEFINEDNESS);
         assertThat(trace.violation().orElseThrow().round()).isEqualTo(1);
         assertThat(trace.violation().orElseThrow().falsePart())
-                .isEqualTo("ToyCounting.Step.output of p0 after round 1 threw NullPointerException:"
-                        + " output() gives null; an empty Optional is nothing");
+                .isEqualTo("ToyCounting.Step.output of p0 after round 1 threw NullPointerException: output()"
+                        + " returns null; return Optional.empty() for no output");
         assertThat(Trace.execute(protocol, trace.schedule())).isEqualTo(trace);
         assertThat(Trace.execute(protocol, trace.schedule(), "counts once").violation())
                 .as("where another claim is asked for")
@@ -215,9 +215,7 @@ class SamplerTest {
         assertThatThrownBy(() -> Sampler.of(throwing, 2).sample())
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith("Impatient.Wait.enough of p0 threw ")
-                .hasMessageEndingWith(
-                        " where it had heard of {0}, so a run would fail that asks then; let it be defined of every"
-                                + " part of what is sent");
+                .hasMessageEndingWith(" after hearing {0}; enough() must accept any subset of the messages");
         assertThatThrownBy(() -> Sampler.of(writing, 2).sample())
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(
@@ -234,11 +232,10 @@ class SamplerTest {
 
         assertThat(trace.violation().orElseThrow().isIndeterminate()).isTrue();
         assertThat(trace.violation().orElseThrow().falsePart())
-                .isEqualTo("the code is not a function of its state: after 0 rounds \"counts once\" breaks in the run,"
-                        + " and no claim breaks when it is executed again, with the same inputs, messages and"
-                        + " coins; what claims say of its states is not known to hold of what it does, so let it"
-                        + " use nothing but its state, its messages and coin(): no clock, no random numbers,"
-                        + " nothing that is shared");
+                .isEqualTo("the code is not a function of its state: after 0 rounds \"counts once\" breaks in the"
+                        + " run, and no claim breaks when it is executed again, with the same inputs, messages and"
+                        + " coins; use only the process's state, its messages and coin(), and no clock, random"
+                        + " numbers or shared objects");
         assertThat(Shrinker.of(protocol).shrink(trace)).isEqualTo(trace);
     }
 
@@ -363,7 +360,7 @@ class SamplerTest {
                         0,
                         0,
                         10,
-                        Optional.of("the heard-of sets found do not satisfy what they were to"))));
+                        Optional.of("the generated heard-of sets do not satisfy the condition"))));
     }
 
     @Test
@@ -400,7 +397,7 @@ class SamplerTest {
     void groups_that_the_algorithm_is_not_for_are_refused() {
         assertThatThrownBy(() -> Sampler.of(Protocol.of(() -> new ToyFloodMin(3)), 3))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("ToyFloodMin is not for this group: fewer than n crash (n = 3, f = 3)");
+                .hasMessage("ToyFloodMin cannot run in this group: fewer than n crash (n = 3, f = 3)");
         assertThatThrownBy(() -> Sampler.of(Protocol.of(() -> new ToyFloodMin(0)), 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("0 processes asked for; at least 1");

@@ -63,9 +63,9 @@ class TotalOrderCheckTest {
         assertThatThrownBy(() -> Lockstep.start(protocol, ONES))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("the inputs hold values of V of which 1.0 and 1.00 are equal by compareTo, but not by"
-                        + " equals; proofs assume a total order that is consistent with equals, so nothing is claimed"
-                        + " of such runs: normalise the values, or use a type whose compareTo is 0 exactly for equal"
-                        + " ones");
+                        + " equals; proofs assume a total order that is consistent with equals, so the claims do"
+                        + " not cover such runs: normalise the values, or use a type whose compareTo is 0 exactly"
+                        + " for equal ones");
         assertThatThrownBy(() -> protocol.requireGiven(ONES)).hasMessageContaining("1.0 and 1.00");
     }
 

@@ -72,7 +72,7 @@ final class RestatementAdviser {
         return isProvedWith(new GuidedClaim(kind, claim.name(), claim.where(), claim.at(), claim.guidance()))
                 ? Optional.of(new SuggestedStep(
                         "the first state violates the property " + quoted(claim.name())
-                                + ", and no proof may assume a property",
+                                + ", but proofs assume only invariants",
                         "state " + quoted(claim.name()) + " with spec.invariant instead of spec.property; then "
                                 + (claim.name().equals(open.name())
                                         ? "its obligations are"

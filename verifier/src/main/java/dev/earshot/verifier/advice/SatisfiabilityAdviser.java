@@ -44,7 +44,7 @@ final class SatisfiabilityAdviser {
         }
         if (speaksOfAlive(all.subList(all.size() - 1, all.size())) && !speaksOfAlive(all.subList(0, all.size() - 1))) {
             return new SuggestedStep(
-                            "it depends on who is alive, of whom no invariant says anything",
+                            "it depends on who is alive, and no invariant mentions that",
                             "state how many may have crashed, as an invariant such as"
                                     + " g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f)")
                     .of(
@@ -122,7 +122,7 @@ final class SatisfiabilityAdviser {
                                 premises.at(at.round()), List.of(new Labelled(claim.name(), at.formula()))))
                         .map(state -> example(
                                 state,
-                                "a state that satisfies it and the invariants, to which no run is known",
+                                "a state that satisfies it and the invariants, but is not known to be reachable",
                                 at.round()))
                         .stream())
                 .findFirst();

@@ -76,7 +76,7 @@ final class UndecidedObligationAdviser {
                 : evidence(failure.held());
         SuggestedStep step = failing.map(claim -> new SuggestedStep(
                         evidence,
-                        "mend " + quoted(claim) + " first: while it fails, other proofs get only a short attempt"))
+                        "fix " + quoted(claim) + " first: while it fails, other proofs get only a short attempt"))
                 .or(() -> witnesses(evidence, siblings))
                 .or(() -> misfit.map(
                         state -> new SuggestedStep(evidence, "correct that witness, or add one for such states")))

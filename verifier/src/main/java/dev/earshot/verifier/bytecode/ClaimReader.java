@@ -177,7 +177,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                 machine.refusals.add(
                         claim.where(),
                         "the constraint \"" + each.name()
-                                + "\" speaks of a process; it may speak of parameters and n() only",
+                                + "\" refers to a process; it may refer only to parameters and n()",
                         "the specification");
             }
             constraints.add(claim);

@@ -156,8 +156,8 @@ final class ProofGuidanceCheck<P> {
                     && claims.stream().noneMatch(claim -> fits(guide, claim))) {
                 refuse.accept(
                         guide.where(),
-                        "the witness stands for nothing: " + quoted(name)
-                                + " claims no exists(…) or existsValue(…) over" + " processes"
+                        "the witness is unused: " + quoted(name)
+                                + " claims no exists(…) or existsValue(…) over processes"
                                 + (isForEach ? " inside a forAll(…)" : ""));
             }
         }

@@ -142,7 +142,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 if (!Constants.areSame(one, two)
                         && !new RoundFieldComparison(sample, other, Content::same).areAlike(one, two)) {
                     throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and " + two
-                            + " in the next; processes are alike, so constants are the same at all of them");
+                            + " in the next; a constant must be the same in all processes");
                 }
             }
         }
@@ -154,8 +154,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             if (constant.kind() == ProcessConstants.Kind.INITIAL
                     && constant.value().varies()
                     && machine.refusals.all().isEmpty()) {
-                throw new Unreadable("field " + constant.name() + " starts with another value in each process that is"
-                        + " made; processes are alike, so give what differs to init as the input");
+                throw new Unreadable("field " + constant.name()
+                        + " starts with a different value in each process; pass what differs to init as the input");
             }
         }
     }
@@ -469,9 +469,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private Arrival arrival(Layout layout, String name, Var q, Var p, Term sends, Datum message) {
         Datum whole = Arrival.whole(message);
         if (!Fitting.fits(layout, whole)) {
-            throw new Unreadable("round " + name
-                    + " sends what is not of the type of its messages, by a cast that is not checked; what it is altered into"
-                    + " would be something else: leave the cast out");
+            throw new Unreadable(
+                    "round " + name + " uses an unchecked cast to send a message of the wrong type; remove the cast");
         }
         return Arrival.of(layout, p, q, Vocabulary.heard(p, q), sends, whole);
     }

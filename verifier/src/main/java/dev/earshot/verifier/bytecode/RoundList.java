@@ -121,9 +121,8 @@ final class RoundList {
     private void refuse(Site site, String obstacle) {
         machine.refusals.add(
                 site,
-                obstacle
-                        + " in rounds(); a phase has the same rounds in every group, at every process and for"
-                        + " all parameters: return List.of(new …(), new …()) and decide in send and update",
+                obstacle + " is not supported in rounds(), which must return the same rounds for every n, process"
+                        + " and parameter; return List.of(new …(), new …()), and branch in send and update",
                 "rounds");
     }
 
@@ -181,7 +180,7 @@ final class RoundList {
         if (instruction instanceof FieldInsnNode field) {
             return field(field, code);
         }
-        return isPlain(instruction) ? null : "code that is not seen to be the same everywhere";
+        return isPlain(instruction) ? null : "code whose result may differ between processes";
     }
 
     /** A method of the author's process that makes a round. It is held to the same rules. */

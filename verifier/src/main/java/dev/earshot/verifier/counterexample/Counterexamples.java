@@ -181,7 +181,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                     + e.getCause().getMessage());
         } catch (ArithmeticException e) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
-                    + " there is an integer that is none of its Java type");
+                    + " an integer is out of the range of its Java type");
         }
     }
 
@@ -249,9 +249,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         Optional<Definedness> overflow =
                 earlier.overflow().or(() -> broken(Definedness::isInRange, obligation, structure));
         if (overflow.isPresent()) {
-            return new Execution.Undefined("in the counterexample found among " + group(decoding)
-                    + " an integer leaves its type, and the code goes on with another one: "
-                    + overflow.get().where() + " " + overflow.get().what() + " is false");
+            return new Execution.Undefined(
+                    "in the counterexample found among " + group(decoding) + " an integer overflows and wraps around: "
+                            + overflow.get().where() + " " + overflow.get().what() + " is false");
         }
         boolean initial = obligation.kind() == Kind.INITIAL;
         RoundRelation relation = system.rounds().get(obligation.round());
@@ -376,8 +376,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         }
         if (obligation.kind() == Kind.DEFINED && !isExact(obligation, relation)) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
-                    + " an operation is not defined, but the code does not come to it: it leaves a loop or a quantifier before,"
-                    + " or assertions are disabled (java -ea enables them)");
+                    + " an operation is not defined, but the code does not reach it: it leaves a loop or a"
+                    + " quantifier earlier, or assertions are disabled (java -ea enables them)");
         }
         Optional<String> unscheduled = decoding.unscheduled();
         if (unscheduled.isPresent()) {

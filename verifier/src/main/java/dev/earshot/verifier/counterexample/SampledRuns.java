@@ -218,7 +218,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
                 ? "no random run could be made"
                 : String.format(
                         Locale.ROOT,
-                        "no run was found among %,d random runs with n=%s, of up to %d rounds",
+                        "no violation was found in %,d random runs with n=%s, of up to %d rounds",
                         sampled.getCount(),
                         sampledSizes(),
                         longest);

@@ -107,8 +107,9 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         List<String> notes = new ArrayList<>();
         int cases = options.validationCases();
         if (2 * skipped > cases) {
-            notes.add(Math.min(skipped, cases) + " of " + cases + " random cases were not compared with the running"
-                    + " code, since a constructor does not accept their values; more cases make up for that");
+            notes.add(Math.min(skipped, cases) + " of " + cases
+                    + " random cases were not compared with the running code, since a constructor rejects"
+                    + " their values; run more cases to compensate");
         }
         int leftOut = sum(all, BranchCoverage::leftOut);
         if (leftOut > 0) {

@@ -59,7 +59,7 @@ public final class Continuations {
         GoalAsClaim<P> target = GoalAsClaim.of(protocol, goal);
         List<Assumption<P>> assumptions = Setup.assumptions(target.protocol(), options);
         protocol.brokenConstraint(run.n(), run.coordination()).ifPresent(broken -> {
-            throw new IllegalArgumentException(protocol.name() + " cannot run as given: it demands " + broken);
+            throw new IllegalArgumentException(protocol.name() + " cannot run as given: it requires " + broken);
         });
         Optional<Trace> broken = target.reaches() ? Optional.empty() : target.brokenBy(run);
         if (broken.isPresent()) {

@@ -23,7 +23,7 @@ final class ExplorationGaps {
         List<String> gaps = new ArrayList<>(common(done));
         for (Claim<P> claim : done.plan().setup().claims()) {
             if (isBeyondBound(done, claim)) {
-                gaps.add('"' + claim.name() + "\" was not looked at: it applies to no round before round "
+                gaps.add('"' + claim.name() + "\" was not checked: it applies only from round "
                         + firstRound(done, claim) + "; raise --rounds");
             }
         }
@@ -62,25 +62,23 @@ final class ExplorationGaps {
             limits.add("only " + rounds + " rounds were checked, because " + why + "; set the bound with --rounds");
         }
         if (done.plan().setup().altersLeaves()) {
-            limits.add(
-                    "no counterexample, but maps and trees in messages were altered only in their leaves, which says nothing of messages of another shape");
+            limits.add("no counterexample, but maps and trees in messages were altered only in their leaves,"
+                    + " and other shapes were not tried");
         }
         if (done.plan().setup().altersNumbers()) {
-            limits.add(
-                    "no counterexample, but messages hold numbers or other objects, and only a few lies about them were tried, which says nothing of others");
+            limits.add("no counterexample, but messages hold numbers or other objects, and only a few altered"
+                    + " values were tried");
         }
         int stuck = done.search().findings().stuckDepth();
         if (stuck != Findings.NEVER) {
-            limits.add(
-                    "no counterexample, but "
-                            + done.plan().setup().assumptions().stream()
-                                    .map(it -> '"' + it.name() + '"')
-                                    .collect(Collectors.joining(" and "))
-                            + (done.plan().setup().assumptions().size() == 1 ? " allows" : " together allow")
-                            + " no heard-of sets in a state that is met after "
-                            + stuck
-                            + (stuck == 1 ? " round" : " rounds")
-                            + ", so runs end there, and nothing is said of later rounds; assume what a network can go on to keep");
+            limits.add("no counterexample, but "
+                    + done.plan().setup().assumptions().stream()
+                            .map(it -> '"' + it.name() + '"')
+                            .collect(Collectors.joining(" and "))
+                    + (done.plan().setup().assumptions().size() == 1 ? " allows" : " together allow")
+                    + " no heard-of sets in a state that is met after " + stuck + (stuck == 1 ? " round" : " rounds")
+                    + ", so runs end there and later rounds are not checked;"
+                    + " weaken the assumption so that it can always be met");
         }
         done.plan().doubt().ifPresent(why -> limits.add("no counterexample, but " + SearchSpace.DOUBTED + why));
         return limits;

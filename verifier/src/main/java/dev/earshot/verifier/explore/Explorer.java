@@ -91,14 +91,14 @@ public final class Explorer {
     public static <P extends RoundProcess<?, ?>> FairCycle cycle(
             Protocol<P> protocol, ExplorationOptions options, String termination, Fairness<P> fairness) {
         if (options.rounds().isPresent()) {
-            throw new IllegalArgumentException("rounds = " + options.rounds().getAsInt()
-                    + "; a cycle goes on for ever, so rounds cannot be bounded");
+            throw new IllegalArgumentException(
+                    "rounds = " + options.rounds().getAsInt() + "; a search for cycles takes no bound on rounds");
         }
         Setup<P> setup = withEveryLie(Setup.of(protocol, options.withClaims(termination)));
         GoodPhases<P> phases = setup.terminations().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "claim \"" + termination + "\" is no termination, so it has no goal"));
+                        "claim \"" + termination + "\" is not a termination claim, so it has no goal"));
         CodeFacts code = fairness.lookAtHeardOfSets()
                 ? Searches.facts(setup)
                 : CodeFacts.of(setup.protocol(), setup.conditions(), setup.domain())
@@ -130,7 +130,7 @@ public final class Explorer {
         if (!triesEveryLie(setup.protocol(), setup.options())) {
             throw new IllegalArgumentException("messages of " + setup.protocol().name() + " hold "
                     + (setup.altersLeaves() ? "maps or trees" : "numbers or other objects")
-                    + ", of which not every altered one can be tried; explore its runs, or sample them");
+                    + ", so not every altered message can be tried; explore its runs, or sample them");
         }
         return setup;
     }

@@ -50,10 +50,9 @@ public final class Notes {
                                 switch (what) {
                                     case ANY_ORDER ->
                                         done.plan().order() == SenderOrder.ANY
-                                                ? "senders stand in any order, so that any() and maxBy() take any of several"
-                                                        + " messages, and there may be states that no run reaches: "
-                                                        + why
-                                                : "senders stand in the order of their names: " + why;
+                                                ? "senders are unordered, so any() and maxBy() may take any of several messages, and some"
+                                                        + " states may be unreachable: " + why
+                                                : "senders are ordered by name: " + why;
                                     case COMMON_COIN ->
                                         "all processes see the same common coin, and both sides were tried";
                                     case ALIVE -> "states keep who is alive: " + why;

@@ -302,7 +302,7 @@ final class Reach {
         for (String caught : method.caught()) {
             if (!classes.isOfCode(caught) && !(method.isInitializer() && caught.equals(NO_SUCH_FIELD))) {
                 doubt(where + " catches " + caught.replace('/', '.')
-                        + ", and which errors the machine throws depends on how much" + " memory and stack there is");
+                        + ", and such errors depend on the available memory and stack");
             }
         }
     }
@@ -320,7 +320,7 @@ final class Reach {
         } else if (opcode >= Opcode.INVOKEVIRTUAL && opcode <= Opcode.INVOKEINTERFACE) {
             invoke((Signature) it.operand(), because, where);
             if (opcode == Opcode.INVOKESPECIAL && classes.isIdentity((Signature) it.operand())) {
-                doubt(where + " asks Object.equals, which tells objects apart that hold the same");
+                doubt(where + " asks Object.equals, which distinguishes objects with equal content");
             }
         } else if (opcode == Opcode.NEW) {
             named((String) it.operand(), where);
@@ -337,7 +337,7 @@ final class Reach {
             }
         } else if (opcode == Opcode.IF_ACMPEQ || opcode == Opcode.IF_ACMPNE) {
             if (!new Operands(method, classes).areTheSameIfTheyHoldTheSame(at)) {
-                doubt(where + " compares references with ==, which tells objects apart that hold the same");
+                doubt(where + " compares references with ==, which distinguishes objects with equal content");
             }
         }
     }
@@ -387,7 +387,7 @@ final class Reach {
             use(type);
             call("toString", "()Ljava/lang/String;", Because.GIVEN);
         } else if (!Jdk.isPlainText(type)) {
-            anything(where + " writes a " + type.getTypeName() + " in a text, which may not say what it holds");
+            anything(where + " writes a " + type.getTypeName() + " into a string, which may not reflect its content");
         }
     }
 
@@ -456,7 +456,7 @@ final class Reach {
 
     private void use(Known.Use use, Signature method, Because because, String where) {
         if (use == Known.Use.ANYTHING) {
-            anything(where + " calls " + text(method) + ", of which it is not known that it does the same each time");
+            anything(where + " calls " + text(method) + ", which may not be deterministic");
         } else if (use == Known.Use.CHANGES) {
             if (because != Because.OF_PROCESS) {
                 changes();

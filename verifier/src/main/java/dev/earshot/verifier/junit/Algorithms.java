@@ -91,8 +91,8 @@ public final class Algorithms {
 
     private Algorithms with(Class<?> type, Callable<Stream<DynamicTest>> tests) {
         if (found.stream().noneMatch(it -> it.name().equals(type.getName()))) {
-            throw new IllegalArgumentException(type.getName() + " is no algorithm beside " + anchor.getName()
-                    + "; test it with Earshot.obligations");
+            throw new IllegalArgumentException(type.getName() + " is not an algorithm in the module of "
+                    + anchor.getName() + "; test it with Earshot.obligations");
         }
         var all = new HashMap<>(named);
         if (all.put(type.getName(), tests) != null) {
@@ -127,7 +127,7 @@ public final class Algorithms {
             }
             case ABSTRACT, NOT_STATIC -> skipped(name, algorithm.reason());
             case WITHOUT_CLAIMS, UNLOADABLE ->
-                throw new AssertionError(algorithm.reason() + "; mend that, or name it in Algorithms.except");
+                throw new AssertionError(algorithm.reason() + "; fix that, or name it in Algorithms.except");
         };
     }
 

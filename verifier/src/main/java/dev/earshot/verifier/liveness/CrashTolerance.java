@@ -12,7 +12,9 @@ import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,18 +66,17 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
     }
 
     private static CrashTolerance ofConditions(LiveSetRequirements demands) {
-        List<String> conditions = Stream.concat(
-                        demands.others().stream().map(CrashTolerance::text),
-                        demands.quorums().stream().map(CrashTolerance::text))
-                .distinct()
-                .toList();
+        // a program gets each formula; the sentence has words in its place
+        Map<String, String> words = new LinkedHashMap<>();
+        demands.others().forEach(it -> words.putIfAbsent(text(it), inWords(it)));
+        demands.quorums().forEach(it -> words.putIfAbsent(text(it), text(it)));
         boolean isNone = demands.quorums().stream().anyMatch(LiveQuorum::needsAll)
                 || demands.others().stream().anyMatch(CrashTolerance::needsOneProcess);
         return new CrashTolerance(
                 isNone ? NONE : Optional.empty(),
-                conditions,
-                (isNone ? "tolerate no crash in the worst case, and " : "") + "need that "
-                        + String.join(", and that ", conditions));
+                List.copyOf(words.keySet()),
+                (isNone ? "tolerate no crash in the worst case, and " : "") + "require that "
+                        + words.values().stream().distinct().collect(Collectors.joining(", and that ")));
     }
 
     /** Whether it fails for good once one particular process has crashed. */
@@ -101,9 +102,24 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
             return "the processes that \"" + condition.name() + "\" is about are live";
         }
         if (text.length() > READABLE) {
-            return "\"" + condition.name() + "\" holds in " + condition.round() + " if just the live are heard";
+            return byName(condition);
         }
         return LiveProcessTerms.isConstant(formula) ? text : text + moment(condition.source()) + condition.round();
+    }
+
+    /** The text of a condition without a formula. */
+    private static String inWords(Condition condition) {
+        Term formula = LiveProcessTerms.bySize(condition.formula());
+        if (condition.isOfActors() || (formula instanceof Apply it && it.is(LiveProcessTerms.LIVE))) {
+            return text(condition);
+        }
+        return LiveProcessTerms.allButFirst(formula)
+                .map(first -> "all processes but the first " + first + " are live")
+                .orElseGet(() -> byName(condition));
+    }
+
+    private static String byName(Condition condition) {
+        return "\"" + condition.name() + "\" holds in " + condition.round() + " when only live processes are heard";
     }
 
     private static String moment(Source source) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.liveness;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
@@ -17,6 +18,8 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Terms about the live processes: those that have not crashed, of which there is at least one. */
 final class LiveProcessTerms {
@@ -114,6 +117,31 @@ final class LiveProcessTerms {
                 && live.argument(0) instanceof Apply process
                 && (process.is(Vocabulary.COORDINATOR) || process.is(Function.IN_TURN))
                 && Terms.sub(process.argument(0), Vocabulary.phase()) instanceof Literal;
+    }
+
+    /** The k of a formula that says that all processes from position k on are live, if k is the same in every round. */
+    static Optional<Term> allButFirst(Term formula) {
+        if (!(formula instanceof Bind bind)
+                || bind.binder() != Binder.FOR_ALL
+                || bind.variables().size() != 1
+                || !bind.variable().sort().equals(Sort.PID)) {
+            return Optional.empty();
+        }
+        List<Term> cases = bind.body().operands(Operator.OR);
+        if (cases.size() != 2 || !cases.contains(has(bind.variable()))) {
+            return Optional.empty();
+        }
+        Term position = Terms.apply(Function.POSITION, bind.variable());
+        return cases.stream()
+                .flatMap(it -> it instanceof Apply less
+                                && less.is(Operator.LT)
+                                && less.argument(0).equals(position)
+                        ? Stream.of(less.argument(1))
+                        : Stream.empty())
+                .filter(first -> first instanceof Literal
+                        || (first instanceof Apply it && it.arguments().isEmpty()))
+                .filter(LiveProcessTerms::isConstant)
+                .findFirst();
     }
 
     /** The term for people. */

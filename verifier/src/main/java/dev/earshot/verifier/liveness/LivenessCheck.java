@@ -196,7 +196,7 @@ public final class LivenessCheck {
             String text = method + (rule.where().isEmpty() ? ", inherited from " + rule.owner() + "," : "")
                     + " can close it too early: " + early.text() + ". \"" + chain.name()
                     + "\" may then have to wait for the slow timed rounds (docs/progress.md);"
-                    + " remove enough(), or let it hold only where further messages cannot change that";
+                    + " remove enough(), or make it true only when further messages cannot change the outcome";
             warnings.add(new LivenessRequirements.Warning(chain.name(), round.name(), where, early.n(), text));
         }
         CrashTolerance tolerance = findings.tolerance();

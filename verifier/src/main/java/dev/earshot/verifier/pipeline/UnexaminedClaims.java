@@ -64,7 +64,7 @@ record UnexaminedClaims(Set<String> names, String why, Set<String> unexecuted) {
                         && given.claims().stream().anyMatch(open::contains))
                 .forEach(claim -> names.add(claim.name()));
         return new UnexaminedClaims(
-                Set.copyOf(names), "not examined until \"" + refuted.get() + "\" is mended", unexecuted(decisions));
+                Set.copyOf(names), "not examined until \"" + refuted.get() + "\" is fixed", unexecuted(decisions));
     }
 
     private static boolean needsNoInvariants(ProofObligation obligation) {

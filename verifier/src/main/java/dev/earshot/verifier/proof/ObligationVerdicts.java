@@ -61,11 +61,10 @@ final class ObligationVerdicts {
             return switch (session.possibility(obligation)) {
                 case NONE -> new Verdict.Vacuous(whyImpossible(obligation));
                 case SEEN ->
-                    unknown("it is possible in small groups; that it is in all of n >= "
+                    unknown("it is possible in small groups; for n >= "
                             + Math.max(4, session.groups().least())
-                            + " is not shown by letting all hear"
-                            + " of all, of all that are alive, of the coordinator, of themselves, of all others, or of"
-                            + " nobody");
+                            + ", it is not shown by any of the standard heard-of sets: all, the alive, the"
+                            + " coordinator, oneself, all others, or nobody");
                 case NOT_KNOWN -> unknown("no heard-of sets were found that satisfy it, " + searched());
             };
         }
@@ -79,7 +78,7 @@ final class ObligationVerdicts {
         if (session.possibility(premises.subList(0, premises.size() - 1)) != Session.Possibility.NONE) {
             return "no heard-of sets satisfy it for any n, so any proof is vacuous";
         }
-        return "what is to hold at the start of this round is contradictory, so any proof is vacuous"
+        return "the conditions at the start of this round contradict each other, so any proof is vacuous"
                 + (session.model().places().opening() > 0
                         ? "; good rounds start after the opening, so state its effect with spec.step"
                         : "");

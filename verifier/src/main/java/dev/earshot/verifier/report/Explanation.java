@@ -55,7 +55,7 @@ final class Explanation {
                 given.claims().stream().map(claim -> "\"" + claim + "\"").collect(Collectors.joining(", "));
         return given.broken()
                 ? "its proof rests on " + others
-                        + (given.claims().size() == 1 ? ", which is not true" : ", of which not all are true")
+                        + (given.claims().size() == 1 ? ", which is not true" : ", some of which are false")
                 : "its proof uses these unproved claims: " + others;
     }
 
@@ -181,7 +181,7 @@ final class Explanation {
 
     /** What is said of the claims that were left aside because this one is refuted. */
     static String waitingFor(ClaimReport refuted) {
-        return "not examined until \"" + refuted.name() + "\" is mended";
+        return "not examined until \"" + refuted.name() + "\" is fixed";
     }
 
     private static Finding own(Report report, ClaimReport claim, Replays replays) {
@@ -307,8 +307,8 @@ final class Explanation {
                                 protocol.spec(),
                                 refuted.trace().violation().orElseThrow().claim()));
         return missesGoal
-                ? Optional.of(
-                        "the run ends in good rounds; ask more of them with when, add one with then(), or mend the algorithm")
+                ? Optional.of("the run ends in good rounds; strengthen them with when, add one with then(), or fix the"
+                        + " algorithm")
                 : Optional.empty();
     }
 

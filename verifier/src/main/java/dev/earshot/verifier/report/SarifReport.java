@@ -177,7 +177,7 @@ final class SarifReport {
                         "note",
                         "Not proved because of another claim",
                         "they rest on a claim that does not hold, or fail for the same reason",
-                        "Mend the claim at this line first."),
+                        "Fix the claim at this line first."),
                 report.protocol() + ": " + Explanation.line(group),
                 "note",
                 location(report, RootCauses.where(cause), null));
@@ -224,7 +224,7 @@ final class SarifReport {
                 "An executed run breaks the claim. Replay it with the command in the message, then correct the algorithm or the claim.";
             case NOT_INDUCTIVE ->
                 "One step breaks the claim, from a state that the invariants allow. If no run reaches that state, add an invariant that excludes it; earshot infer may find one.";
-            case GIVEN -> "The proof rests on claims that are not proved. Mend those first.";
+            case GIVEN -> "The proof rests on claims that are not proved. Fix those first.";
             case VACUOUS ->
                 "The premises contradict each other, so a proof says nothing. Weaken the assumptions or constraints.";
             default ->

@@ -189,7 +189,7 @@ final class TextReport {
                     each -> each.lines().forEach(line -> text.append(line).append('\n')));
         }
         if (!report.inferred().isEmpty()) {
-            text.append("\ninferred; paste this into specify, and it is not searched again:\n");
+            text.append("\ninferred; paste this into specify to skip inference next time:\n");
             report.inferred().forEach(statement -> text.append(statement.indent(4)));
         }
         if (!notes.isEmpty()) {

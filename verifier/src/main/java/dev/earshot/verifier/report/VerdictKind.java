@@ -10,7 +10,7 @@ enum VerdictKind {
     PROVED("proved", "Proved", "valid for every number of processes and every parameter that the constraints allow"),
     REFUTED("refuted", "Refuted", "an execution from an initial state breaks it"),
     UNKNOWN("unknown", "Unknown", "neither proved nor refuted"),
-    GIVEN("given", "Proved, given others", "it holds if claims do that are not proved"),
+    GIVEN("given", "Proved, given others", "it holds if other claims hold, which are not proved"),
     NOT_INDUCTIVE(
             "not_inductive",
             "Not inductive",

@@ -28,7 +28,7 @@ public final class Resolution {
     public Field field(Class<?> owner, String name, String descriptor) {
         return field(owner, new Key(name, descriptor))
                 .orElseThrow(() -> new Unresolved(
-                        "field " + name + " of " + owner.getName() + " is not found; compile both anew"));
+                        "field " + name + " of " + owner.getName() + " is not found; recompile both classes"));
     }
 
     private Optional<Field> field(Class<?> type, Key key) {
@@ -47,8 +47,8 @@ public final class Resolution {
     public Method method(Class<?> owner, String name, String descriptor) {
         Key key = new Key(name, descriptor);
         return resolved(owner, key)
-                .orElseThrow(() -> new Unresolved(
-                        "method " + name + descriptor + " of " + owner.getName() + " is not found; compile both anew"));
+                .orElseThrow(() -> new Unresolved("method " + name + descriptor + " of " + owner.getName()
+                        + " is not found; recompile both classes"));
     }
 
     private Optional<Method> resolved(Class<?> owner, Key key) {
@@ -173,7 +173,7 @@ public final class Resolution {
         return found.or(() -> single(superinterfaces(start), key))
                 .filter(method -> !Members.isAbstract(method))
                 .orElseThrow(() -> new Unresolved(
-                        "super." + name + " of " + caller.getName() + " has no method to run; compile both anew"));
+                        "super." + name + " of " + caller.getName() + " has no method to run; recompile both classes"));
     }
 
     /** Whether the first, of a class, can override the second (5.4.5). */

@@ -59,8 +59,8 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
             Map<String, Trace> runs = sampled.runs().isEmpty() ? explored.broken() : sampled.runs();
             return new RefusedCodeSearch(
                     runs,
-                    UNPROVED + "against " + (runs.isEmpty() ? "its" : "the other") + " claims "
-                            + String.join("; ", searched) + "; explore checks every run of a small group");
+                    UNPROVED + (runs.isEmpty() ? "" : "for the other claims, ") + String.join("; ", searched)
+                            + "; explore checks every run of a small group");
         } catch (ProtocolException | IllegalArgumentException e) {
             return new RefusedCodeSearch(Map.of(), UNPROVED + "it could not be sampled either: " + e.getMessage());
         }

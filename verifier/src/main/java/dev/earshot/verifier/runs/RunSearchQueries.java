@@ -108,7 +108,7 @@ final class RunSearchQueries {
         List<String> limits = new ArrayList<>();
         sampled.getOrDefault(lastSample(), Coverage.NONE)
                 .limits()
-                .forEach(how -> limits.add("against the open claims " + how));
+                .forEach(how -> limits.add("for the open claims, " + how));
         limits.addAll(explored.limits());
         limits.addAll(solverLimits);
         return doubts.isInDoubt() && !findings.isRefuted() && !limits.isEmpty()
@@ -265,8 +265,8 @@ final class RunSearchQueries {
                 engine.search(sampling(Goal.BREAK, goals, Stage.THOROUGH, doubts.named(RunSearchQueries::isHelper)));
         Set<String> standing = doubts.open(claim -> !isHelper(claim));
         if (!standing.isEmpty() && refutesOnlyHelpers()) {
-            notes.add("against \"" + String.join("\", \"", standing) + "\" " + String.join("; ", coverage.limits())
-                    + "; that is no proof. If the refuting run is harmless, the claim that it breaks is too strong, and"
+            notes.add("for \"" + String.join("\", \"", standing) + "\", " + String.join("; ", coverage.limits())
+                    + "; this is not a proof. If the refuting run is harmless, weaken the claim that it breaks;"
                     + " otherwise the algorithm is wrong");
         }
     }

@@ -311,7 +311,8 @@ public final class ProofSearch {
                         it -> Splitting.tasks(sequent, it.hasCases())));
             } catch (ArithmeticException e) {
                 // as where a sentinel, the largest long, takes the place of a field to which 1 is added
-                failure = new Failure(new Leaf(List.of(), flat), "it leads to an integer beyond those of long", false);
+                failure = new Failure(
+                        new Leaf(List.of(), flat), "it leads to an integer beyond the range of long", false);
                 return false;
             }
         }

@@ -23,9 +23,9 @@ public final class UnsupportedPlatformException extends RuntimeException {
                 "the solver, Z3 " + Z3.VERSION + ", cannot be loaded on " + System.getProperty("os.name") + " "
                         + System.getProperty("os.arch") + (isMusl(Path.of("/lib")) ? " with musl" : "") + ": "
                         + root.getMessage()
-                        + "; proving takes Linux on amd64 or aarch64 with glibc 2.34 and libstdc++ with GLIBCXX_3.4.30"
-                        + " (3.4.29 on aarch64) or newer, macOS on amd64 or aarch64, or Windows on amd64"
-                        + " or x86; exploring, sampling and running take Java only",
+                        + "; proving needs Linux on amd64 or aarch64 with glibc 2.34 and libstdc++ with"
+                        + " GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer, macOS on amd64 or aarch64, or Windows on"
+                        + " amd64 or x86; exploring, sampling and running need only Java",
                 cause);
     }
 

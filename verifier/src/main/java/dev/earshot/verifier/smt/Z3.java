@@ -197,7 +197,7 @@ final class Z3 {
         if (status.isEmpty()) {
             abandoned.add(context);
             stoppedByClock.incrementAndGet();
-            return unknown("the solver did not come back after " + millis / 1_000 + " s and was left behind", 0);
+            return unknown("the solver did not return after " + millis / 1_000 + " s and was abandoned", 0);
         }
         long effort = effort(solver.getStatistics());
         return switch (status.get()) {

@@ -37,7 +37,7 @@ public record LemmaDirectory(Path path, boolean saves) {
             return "";
         }
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MAX_BYTES) {
-            throw new IOException("it is no readable file of at most " + (MAX_BYTES >> 10) + " KiB");
+            throw new IOException("it is not a readable file of at most " + (MAX_BYTES >> 10) + " KiB");
         }
         byte[] bytes = Files.readAllBytes(file);
         boolean isWide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE;

@@ -95,8 +95,8 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
         protocol.spec().assumptions().forEach(it -> kept.add(it.name()));
         protocol.spec().constraints().forEach(it -> kept.add(it.name()));
         return vacuous(verifier.verify(protocol.withClaims(spec -> spec.include(protocol.spec(), kept::contains))))
-                .map(name -> "what is assumed contradicts itself: \"" + name
-                        + "\" is false for every n allowed; mend that first");
+                .map(name -> "the assumptions contradict each other: \"" + name
+                        + "\" is false for every n allowed; fix that first");
     }
 
     /** The obligation that assumptions are possible, if it is proved that they are not. */

@@ -145,7 +145,8 @@ class CallbacksTest {
         if (each.refused().isEmpty()) {
             assertThat(reading.refusals()).isEmpty();
         } else {
-            assertThat(reading.refusals().toString()).contains(each.refused(), "where a constant is computed");
+            assertThat(reading.refusals().toString())
+                    .contains(each.refused(), "is not supported in the initialiser of a constant");
         }
     }
 }

@@ -269,10 +269,9 @@ class PurityTest {
             assertThat(xAfterAsking(process.get())).isEqualTo(1);
             assertThat(refusals(process)).isNotEmpty();
         });
-        String unknown = ", which is not known to change nothing; look at the state and at what was received only";
-        String made = ", of which it is not known what code it runs; use the state and what was received, or write a"
-                + " method instead";
-        String rule = " writes field x; it is called any number of times, so it changes nothing";
+        String unknown = ", which may have side effects; read only the state and the received messages";
+        String made = ", which may run unknown code; use the state and what was received, or write a method instead";
+        String rule = " writes field x; it may be called any number of times, so it must have no side effects";
 
         assertThat(refusals(TellingInside::new))
                 .containsExactly("enough() of round Only calls Optional.toString" + unknown);
@@ -291,8 +290,8 @@ class PurityTest {
 
     @Test
     void what_others_may_see_change_is_not_used() {
-        String seen = ", and others see that it changes; make one where it is used";
-        String unknown = ", which is not known to change nothing; look at the state and at what was received only";
+        String seen = ", which is shared and changes when it is used; create one locally";
+        String unknown = ", which may have side effects; read only the state and the received messages";
 
         assertThat(refusals(Building::new)).containsExactly("output() uses the StringBuilder of field TEXT" + seen);
         assertThat(refusals(BuildingHidden::new)).containsExactly("output() uses the StringBuilder of a cast" + seen);

@@ -83,9 +83,9 @@ class RefusalsTest {
     void a_ballot_that_multiplies_by_n_is_refused_with_the_ballot_to_write_instead() {
         assertThat(Reader.create().read(Protocol.of(Numbered::new)).refusals())
                 .map(Refusal::message)
-                .containsExactly("the product of phase and n is not linear, so it cannot be decided for every n; "
-                        + "multiply by a constant, or for a ballot keep the counter and position() in a record "
-                        + "and compare them in that order");
+                .containsExactly("the product of phase and n is not linear, which proofs require;"
+                        + " multiply by a constant, or for a ballot keep the counter and position() in a record"
+                        + " and compare them in that order");
     }
 
     /** As JaCoCo leaves the class files that it instruments. */
@@ -130,10 +130,8 @@ class RefusalsTest {
         assertThat(reading.refusals())
                 .singleElement()
                 .extracting(Refusal::message)
-                .isEqualTo(
-                        "JaCoCo has added code to this class file that counts what is executed; verify the classes as they"
-                                + " were compiled, before they are instrumented, or use JaCoCo's agent, which leaves files as they"
-                                + " are");
+                .isEqualTo("JaCoCo has instrumented this class file; verify the original classes, or use JaCoCo's"
+                        + " agent, which does not change files");
     }
 
     @Test
@@ -167,8 +165,8 @@ class RefusalsTest {
                 .satisfies(
                         refusal -> assertThat(refusal.message())
                                 .isEqualTo(
-                                        "a choice in rounds(); a phase has the same rounds in every group, at every process and for all"
-                                                + " parameters: return List.of(new …(), new …()) and decide in send and update"));
+                                        "a choice is not supported in rounds(), which must return the same rounds for every n,"
+                                                + " process and parameter; return List.of(new …(), new …()), and branch in send and update"));
     }
 
     abstract static class Placing extends DecidingProcess<Boolean, Boolean> {
@@ -226,12 +224,12 @@ class RefusalsTest {
                         .singleElement()
                         .extracting(Refusal::message)
                         .asString()
-                        .startsWith("an index that may depend on a parameter in rounds()"));
+                        .startsWith("an index that may depend on a parameter is not supported in rounds()"));
     }
 
     @Test
     void a_field_that_holds_something_else_than_its_type_is_refused() {
-        String why = " by a cast that is not checked; the proof would be of other values: leave the cast out";
+        String why = " through an unchecked cast; remove the cast";
 
         assertThat(Reader.create().read(Protocol.of(Disguised<Integer>::new)).refusals())
                 .extracting(Refusal::message)

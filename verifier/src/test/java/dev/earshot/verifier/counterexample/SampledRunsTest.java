@@ -241,7 +241,8 @@ class SampledRunsTest {
 
             assertThat(result.runs()).isEmpty();
             assertThat(result.searched())
-                    .matches("no run was found among [\\d,]{3,} random runs with n=[12]\\.\\.(1[3-9]|2\\d|3[0-2]), .*");
+                    .matches(
+                            "no violation was found in [\\d,]{3,} random runs with n=[12]\\.\\.(1[3-9]|2\\d|3[0-2]), .*");
         }
     }
 

@@ -124,9 +124,9 @@ class SmallGroupExplorationsTest {
         assertThat(disagreement.trace().schedule().rounds()).hasSize(2);
         assertThat(disagreement.trace().violation().orElseThrow().claim()).isEqualTo("at most one");
         assertThat(disagreement)
-                .hasMessage("\"at most one\" of Listener is proved for all n, but a run of the code among 2 processes,"
-                        + " executed in lock-step, breaks it; one of the two is wrong, so neither is to be relied on;"
-                        + " please report it with the run\n"
+                .hasMessage("\"at most one\" of Listener is proved for all n, but a run of the code among 2"
+                        + " processes, executed in lock-step, breaks it;"
+                        + " this is a bug in Earshot, so rely on neither result; please report it with the run\n"
                         + disagreement.trace().table());
     }
 

@@ -160,8 +160,8 @@ class AdversaryTest {
                         .doesNotContain(ClaimResult.Outcome.HOLDS);
             } catch (ProtocolException e) {
                 assertThat(e)
-                        .hasMessageMatching("(?s).*(does one thing and then another in the same state"
-                                + "|changed while processes ran, or may have; those of one JVM share it).*");
+                        .hasMessageMatching("(?s).*(is not deterministic: the same state and messages|"
+                                + "may have changed during the run, and processes in different JVMs).*");
             }
         }
     }

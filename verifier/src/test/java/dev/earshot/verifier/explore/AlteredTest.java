@@ -114,14 +114,13 @@ class AlteredTest {
         Exploration found = Explorer.explore(voting(0), ExplorationOptions.of(2).withRounds(4));
 
         assertThat(found)
-                .isEqualTo(
-                        new Exploration.NotRefuted(
-                                found.summary(),
-                                List.of(
-                                        "no counterexample, but messages hold numbers or other objects, and only a few lies about them were tried, which says nothing of others")));
+                .isEqualTo(new Exploration.NotRefuted(
+                        found.summary(),
+                        List.of("no counterexample, but messages hold numbers or other objects, and only a few altered"
+                                + " values were tried")));
         assertThatThrownBy(() -> Explorer.induct(voting(0), ExplorationOptions.of(2)))
-                .hasMessage(
-                        "messages of ToyLastVoting hold numbers or other objects, of which not every altered one can be tried; explore its runs, or sample them");
+                .hasMessage("messages of ToyLastVoting hold numbers or other objects, so not every altered message"
+                        + " can be tried; explore its runs, or sample them");
     }
 
     private static Protocol<ToyLastVoting<Integer>> voting(int altered) {
@@ -152,8 +151,8 @@ class AlteredTest {
 
         assertThat(found).isInstanceOf(Induction.Exhausted.class);
         assertThat(((Induction.Exhausted) found).why())
-                .isEqualTo("messages may be altered, and invariants are not tried from every state then; explore the"
-                        + " algorithm from its inputs");
+                .isEqualTo("invariants cannot be checked from every state if messages may be altered;"
+                        + " explore the algorithm from its inputs");
         assertThat(Explorer.graph(ate(2, 2, 1), ExplorationOptions.of(2), 100)).isEmpty();
     }
 
@@ -169,8 +168,7 @@ class AlteredTest {
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith("condition \"at-most-altered(alpha)\" at ")
                 .hasMessageEndingWith(
-                        " asks which messages arrived as they were sent, and no assumption says how messages"
-                                + " may be altered: assume a predicate of ValueFaults");
+                        " needs an assumption on how messages may be altered; assume a predicate of ValueFaults");
     }
 
     @Test
@@ -182,9 +180,8 @@ class AlteredTest {
 
         assertThatThrownBy(() -> Explorer.explore(asking, ExplorationOptions.of(2)))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("safelyHeard() or safelyHeardCount() is asked where exploring does not know which messages"
-                        + " arrived altered; it knows that in the predicates of ValueFaults, if their numbers are the same"
-                        + " at all processes: say it with these, or sample the algorithm");
+                .hasMessage("explore supports safelyHeard() and safelyHeardCount() only through the predicates of"
+                        + " ValueFaults, with the same bounds at all processes; use those, or sample the algorithm");
     }
 
     /** Nothing in it names a process. */

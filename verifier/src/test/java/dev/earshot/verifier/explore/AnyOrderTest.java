@@ -120,7 +120,8 @@ class AnyOrderTest {
         assertThat(exploration.summary().claims()).isEqualTo(plain.summary().claims());
         assertThat(exploration.summary().tally()).isEqualTo(plain.summary().tally());
         assertThat(exploration.summary().notes())
-                .anyMatch(note -> note.startsWith("processes are not alike:") && note.contains("some other order"));
+                .anyMatch(note -> note.startsWith("processes are not alike:")
+                        && note.contains("if senders are not ordered by name"));
     }
 
     @ParameterizedTest

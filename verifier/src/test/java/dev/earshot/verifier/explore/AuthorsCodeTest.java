@@ -135,10 +135,8 @@ class AuthorsCodeTest {
     void a_coordinator_of_a_number_that_no_run_can_name_is_refused() {
         assertThatThrownBy(() -> Explorer.explore(Protocol.of(FarCoordinator::new), ExplorationOptions.of(2)))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage(
-                        "rotating(2147483647): coordinators are written into the runs that are found one by one, from"
-                                + " number 0 on, so that numbers are at least 0 and at most 1000 or that of the next"
-                                + " phase; give the coordinator a small number");
+                .hasMessage("rotating(2147483647): a coordinator's number must be between 0 and 1000, or at most"
+                        + " that of the next phase; use a smaller number");
     }
 
     @Test
@@ -275,11 +273,10 @@ class AuthorsCodeTest {
 
         assertThatThrownBy(() -> Explorer.explore(protocol, ExplorationOptions.of(2)))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage(
-                        "claim \"nobody gets 1\" was found false after 1 rounds, and was not in the same run again, so"
-                                + " the runs of KnowsItsCaller cannot be explored: " + KnowsItsCaller.class.getName()
-                                + ".hear calls java.lang.Throwable.getStackTrace, of which it is not known that it"
-                                + " does the same each time; keep all that it depends on in fields of the process");
+                .hasMessage("claim \"nobody gets 1\" was found false after 1 rounds, and was not in the same run"
+                        + " again, so the runs of KnowsItsCaller cannot be explored: " + KnowsItsCaller.class.getName()
+                        + ".hear calls java.lang.Throwable.getStackTrace, which may not be deterministic;"
+                        + " keep all that it depends on in fields of the process");
     }
 
     /** Gets the largest value once it hears all. */
@@ -332,7 +329,7 @@ class AuthorsCodeTest {
                 Arguments.of(Protocol.of(ThrowsOutput::new, AuthorsCodeTest.<ThrowsOutput>onlyOutput()), "/ by zero"),
                 Arguments.of(
                         Protocol.of(GivesNull::new, AuthorsCodeTest.<GivesNull>onlyOutput()),
-                        "output() gives null; an empty Optional is nothing"));
+                        "output() returns null; return Optional.empty() for no output"));
     }
 
     private static <P extends Gets> Specification<P> onlyOutput() {

@@ -342,7 +342,7 @@ class BudgetTest {
                 .hasMessage("there is no assumption \"no-split\"; there is none");
         assertThatThrownBy(() -> Explorer.explore(Protocol.of(() -> new ToyFloodMin(3)), ExplorationOptions.of(3)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("ToyFloodMin cannot run as asked: it demands fewer than n crash (n = 3, f = 3)");
+                .hasMessage("ToyFloodMin cannot run as asked: it requires fewer than n crash (n = 3, f = 3)");
         assertThatThrownBy(() -> ExplorationOptions.of(31))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("n = 31; exploration takes 1 to 30 processes");

@@ -59,14 +59,14 @@ class CyclesTest {
                 Arguments.of(
                         goal(Dies::new),
                         Fairness.named(List.of(), List.of("complete")),
-                        "in some run the code of a round throws before the goal is reached, and such a run reaches"
-                                + " nothing; explore it without conditions to see where"),
+                        "in some run the code of a round throws before the goal is reached;"
+                                + " explore it without conditions to see where"),
                 Arguments.of(
                         goal(Overflows::new),
                         Fairness.named(List.of("complete"), List.of()),
                         "the code may be nondeterministic: " + Overflows.class.getName()
-                                + ".deeper catches java.lang.StackOverflowError,"
-                                + " and which errors the machine throws depends on how much memory and stack there is"));
+                                + ".deeper catches java.lang.StackOverflowError, and such errors depend on the available"
+                                + " memory and stack"));
     }
 
     @ParameterizedTest

@@ -39,8 +39,8 @@ class DeadEndTest {
                         it -> assertThat(it.limits())
                                 .containsExactly(
                                         "no counterexample, but \"few steps\" allows no heard-of sets in a state that is met"
-                                                + " after 2 rounds, so runs end there, and nothing is said of later rounds;"
-                                                + " assume what a network can go on to keep"));
+                                                + " after 2 rounds, so runs end there and later rounds are not checked;"
+                                                + " weaken the assumption so that it can always be met"));
         assertThat(exploration.summary().claims())
                 .extracting(ClaimResult::outcome)
                 .containsOnly(ClaimResult.Outcome.NOT_REFUTED);
@@ -117,7 +117,7 @@ class DeadEndTest {
                         Induction.Exhausted.class,
                         it -> assertThat(it.why())
                                 .isEqualTo(
-                                        "the assumptions allow no heard-of sets in any state of which the invariants are"
-                                                + " true, so that no round was made"));
+                                        "the assumptions allow no heard-of sets in any state that satisfies the invariants, so"
+                                                + " no round was executed"));
     }
 }

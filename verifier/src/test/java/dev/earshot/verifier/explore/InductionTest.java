@@ -91,7 +91,8 @@ class InductionTest {
                         Induction.Exhausted.class,
                         it -> assertThat(it.why())
                                 .isEqualTo(
-                                        "nothing broken was found in rounds 1 to 3, which says nothing of later ones: the code uses round() or phase()"));
+                                        "nothing broken was found in rounds 1 to 3, but later rounds were not checked: the code"
+                                                + " uses round() or phase()"));
     }
 
     @Test

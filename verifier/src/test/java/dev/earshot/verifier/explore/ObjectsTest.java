@@ -132,8 +132,8 @@ class ObjectsTest {
                         Explorer.explore(protocol, ExplorationOptions.of(2).withRounds(2)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("a value of " + type.getName() + " in a state or a message " + obstacle
-                        + ", so states cannot be told apart by what they hold; use primitives, boxed numbers, enums,"
-                        + " strings, Pid, PidSet, Optional, and records, arrays and collections of these");
+                        + ", so states cannot be compared by value; use primitives, boxed numbers, enums, strings,"
+                        + " Pid, PidSet, Optional, and records, arrays and collections of these");
     }
 
     @Test
@@ -195,7 +195,7 @@ class ObjectsTest {
         assertThatThrownBy(() -> Explorer.explore(Protocol.of(ChangesMessages::new), ExplorationOptions.of(2)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("ChangesMessages.Exchange.update changed what it received, a " + Box.class.getName()
-                        + " that others receive too, so its runs cannot be explored; copy what is to be changed");
+                        + " that others receive too, so its runs cannot be explored; change a copy");
     }
 
     interface Numbered {

@@ -210,7 +210,7 @@ class UnreadUsesTest {
     void a_key_with_its_own_hash_code_is_refused() {
         for (Protocol<?> each : List.of(Protocol.of(Adds::new), Protocol.of(Distinguishes::new))) {
             assertThat(BudgetedReader.of(each, () -> {}).refusals().toString())
-                    .contains("of values of Ballot, which has a hashCode of its own; leave that hashCode out");
+                    .contains("of values of Ballot, which has a custom hashCode; remove that hashCode");
             assertThat(Explorer.explore(each, ALONE)).isInstanceOf(Exploration.NotRefuted.class);
         }
     }

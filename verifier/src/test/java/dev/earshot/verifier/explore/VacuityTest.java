@@ -102,7 +102,7 @@ class VacuityTest {
                             Exploration.NotRefuted.class,
                             it -> assertThat(it.limits())
                                     .containsExactly(
-                                            "\"early\" was not looked at: it applies to no round before round 2; raise --rounds"));
+                                            "\"early\" was not checked: it applies only from round 2; raise --rounds"));
             assertThat(Explorer.induct(protocol, two().withRounds(1).withoutReductions()))
                     .isInstanceOf(Induction.Exhausted.class);
             assertThat(Explorer.explore(protocol, two().withRounds(2))).isInstanceOf(Exploration.Refuted.class);

@@ -83,8 +83,8 @@ class WaitingTest {
         assertThatThrownBy(() -> explored(false, false))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith("Least.Exchange.enough threw NoSuchElementException: min() of an empty mailbox")
-                .hasMessageEndingWith("where 0 of 0 messages had come, so an instance would fail that asks then; let it"
-                        + " be defined of every part of what is sent");
+                .hasMessageEndingWith(
+                        "where 0 of 0 messages had arrived; enough() must accept any subset of the messages");
     }
 
     @Test

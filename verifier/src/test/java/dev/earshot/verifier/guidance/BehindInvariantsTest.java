@@ -63,7 +63,7 @@ class BehindInvariantsTest {
                 .filteredOn(claim -> claim.verdict() instanceof Verdict.Refuted)
                 .extracting(Report.ClaimReport::name)
                 .containsExactlyInAnyOrder("none counted", "few counted");
-        assertThat(report.notes()).noneMatch(note -> note.contains("too strong"));
+        assertThat(report.notes()).noneMatch(note -> note.contains("weaken the claim that it breaks"));
     }
 
     @Test
@@ -93,6 +93,7 @@ class BehindInvariantsTest {
         Report report = verified(spec -> spec.property("few counted", g -> g.forAll(p -> p.counted <= g.n())));
 
         assertThat(report.notes())
-                .anyMatch(note -> note.matches("against \"few counted\" no run was found among .* is too strong, .*"));
+                .anyMatch(note -> note.matches(
+                        "for \"few counted\", no violation was found in .* weaken the claim that it breaks; .*"));
     }
 }

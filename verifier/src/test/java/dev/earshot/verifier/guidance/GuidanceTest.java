@@ -309,7 +309,7 @@ class GuidanceTest {
                         "\"raised\" is a reachable claim, which has no proof to guide",
                         "\"complete\" is an assumption, which is only shown to be possible; guide that with heardOf(…)",
                         "heardOf(…) shows that an assumption or a when(…) is possible, but \"few\" is an invariant",
-                        "the witness stands for nothing: \"down\" claims no exists(…) or existsValue(…) over processes");
+                        "the witness is unused: \"down\" claims no exists(…) or existsValue(…) over processes");
     }
 
     @Test

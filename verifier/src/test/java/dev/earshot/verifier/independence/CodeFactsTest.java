@@ -38,7 +38,7 @@ class CodeFactsTest {
                 pair(Doubted.ComparesReferences::new, "compares references with ==", Doubted.ComparesValues::new),
                 pair(
                         Doubted.WritesListInText::new,
-                        "(writes a java.util.List in a text|calls java.lang.String.valueOf)",
+                        "(writes a java.util.List into a string|calls java.lang.String.valueOf)",
                         Doubted.WritesNumberInText::new),
                 pair(Doubted.AsksTheClock::new, "calls java.lang.System.nanoTime", Doubted.AsksNoClock::new),
                 pair(Doubted.HashesRecord::new, "calls hashCode", Doubted.AsksRecord::new),

@@ -55,7 +55,7 @@ class ClaimTestsTest {
 
         assertThat(thrown.get("HalfRule.all decide"))
                 .isInstanceOf(TestAbortedException.class)
-                .hasMessage("not proved: its proof rests on \"lock\", \"vote\", of which not all are true");
+                .hasMessage("not proved: its proof rests on \"lock\", \"vote\", some of which are false");
         assertThat(thrown.get("HalfRule.agreement: goal"))
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessage("not proved: its claim is REFUTED n=3");

@@ -55,7 +55,7 @@ class AnonymousClassesTest {
     @Test
     void an_anonymous_class_is_refused() {
         assertThat(refusals(Anonymous::new))
-                .containsPattern("AnonymousClassesTest.java:\\d+: error: an anonymous class; ");
+                .containsPattern("AnonymousClassesTest.java:\\d+: error: anonymous classes are not supported ");
     }
 
     @Test

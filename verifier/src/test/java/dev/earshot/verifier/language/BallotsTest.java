@@ -79,8 +79,8 @@ class BallotsTest {
         assertThat(verdicts(spec -> spec.invariant("own", g -> g.forAll(p -> !p.decided() || p.decided(p.vote)))))
                 .contains("PROVED for all n own");
         assertThatThrownBy(() -> Protocol.of(Voter::new, spec -> {}).requireGiven(List.of(new Ballot(Vote.NO, null))))
-                .hasMessage("the input Ballot[vote=NO, friends=null] holds null; nothing is claimed of such"
-                        + " runs, so use an Optional");
+                .hasMessage("the input Ballot[vote=NO, friends=null] holds null;"
+                        + " the claims do not cover such runs, so use an Optional");
     }
 
     private static String written(Protocol<?> protocol, Object input) {

@@ -157,7 +157,7 @@ class DistinctTest {
         assertThat(ToyBudget.verifier().verify(protocol).refusals())
                 .singleElement()
                 .satisfies(refusal -> assertThat(refusal.text())
-                        .contains("Near, which has an equals of its own; compare the entries of the maps one by one"));
+                        .contains("Near, which has a custom equals; compare the entries of the maps one by one"));
     }
 
     @Tag("medium")
@@ -171,7 +171,7 @@ class DistinctTest {
 
         assertThat(ToyBudget.verifier().verify(protocol).refusals())
                 .singleElement()
-                .satisfies(refusal -> assertThat(refusal.text()).contains("Near, which has an equals of its own"));
+                .satisfies(refusal -> assertThat(refusal.text()).contains("Near, which has a custom equals"));
         assertThat(Explorer.explore(protocol, ExplorationOptions.of(3).withValues(3)))
                 .isInstanceOf(Exploration.Refuted.class);
     }

@@ -128,10 +128,9 @@ class GivenTest {
         Protocol<Trusting> years = given(spec -> spec.given("inputs are years", g -> g.forAll(p -> p.x >= 1900)));
 
         assertThat(report(years).notes())
-                .contains(
-                        "the proofs were not cross-checked by exploration: n=2 (nothing: no inputs that were tried among 2 are as"
-                                + " given: \"inputs are years\"), n=3 (nothing: no inputs that were tried among 3 are as given:"
-                                + " \"inputs are years\")");
+                .contains("the proofs were not cross-checked by exploration: n=2 (nothing: no inputs that were"
+                        + " tried with n=2 satisfy the preconditions: \"inputs are years\"), n=3 (nothing: no"
+                        + " inputs that were tried with n=3 satisfy the preconditions: \"inputs are years\")");
     }
 
     @Test
@@ -203,13 +202,11 @@ class GivenTest {
         assertThat(Sampler.of(SAME, 3).runs(50).sample().failure()).isEmpty();
         assertThat(new HashSet<>(SAME.someInputs(3))).hasSize(1);
         assertThatThrownBy(() -> IMPOSSIBLE.someInputs(2))
-                .hasMessage(
-                        "no inputs of Trusting among 2 were found in 1000 tries that are as given: \"all and none are"
-                                + " positive\"; made-up inputs are a few small values, so let init() make such a state of some,"
-                                + " or give inputs yourself where a run takes them");
+                .hasMessage("no inputs of Trusting among 2 were found in 1000 tries that satisfy the preconditions"
+                        + " \"all and none are positive\"; generated inputs are a few small values, so let init()"
+                        + " derive such a state from them, or give the inputs yourself");
         assertThatThrownBy(() -> SAME.requireGiven(List.of(1, 2)))
-                .hasMessage(
-                        "the inputs 1,2 of Trusting are not as given: \"all begin with the same\" is false of them, and"
-                                + " nothing is claimed of such runs");
+                .hasMessage("the inputs 1,2 of Trusting violate the precondition \"all begin with the same\", so the"
+                        + " claims do not cover such a run");
     }
 }

@@ -174,7 +174,7 @@ class OpenTypesTest {
     @Tag("medium")
     @Test
     void a_type_that_holds_itself_is_refused() {
-        assertThat(refused(nobodyIsOdd(Chained::new))).contains("type Chain holds itself");
+        assertThat(refused(nobodyIsOdd(Chained::new))).contains("type Chain is recursive");
     }
 
     @Test

@@ -41,6 +41,6 @@ class PidMapTest {
                 "small", g -> PidMap.of(2, q -> 0).where(v -> v > 0).isEmpty()));
 
         assertThat(Reader.create().read(two).refusals().toString())
-                .contains("PidMap.of(k, …) with a k other than n(); a map has a value for each process");
+                .contains("PidMap.of(k, …) is supported only with k = n(), one value for each process");
     }
 }

@@ -111,8 +111,8 @@ class ReentryTest {
     @Test
     void recursion_is_refused_whether_it_passes_its_lambda_on_or_wraps_it() {
         assertThat(refusals(g -> passing(g.n(), i -> i == 0)))
-                .containsExactly("recursion: ReentryTest.passing calls itself; each round is a bounded computation");
+                .containsExactly("recursion: ReentryTest.passing calls itself, which is not supported; use a loop");
         assertThat(refusals(g -> wrapping(g.n(), i -> i == 0)))
-                .containsExactly("recursion: ReentryTest.wrapping calls itself; each round is a bounded computation");
+                .containsExactly("recursion: ReentryTest.wrapping calls itself, which is not supported; use a loop");
     }
 }

@@ -42,7 +42,7 @@ class SingleRoundsTest {
         assertThatThrownBy(() -> Protocol.of(
                         Echo::new,
                         (Spec<Echo> spec) -> spec.assume(PerRound.complete()).in(String.class)))
-                .hasMessage(
-                        "\"complete\" is assumed in java.lang.String, which is no round of this algorithm; its rounds are [Count, Keep]");
+                .hasMessage("\"complete\" is assumed in java.lang.String, which is not a round of this algorithm;"
+                        + " its rounds are [Count, Keep]");
     }
 }

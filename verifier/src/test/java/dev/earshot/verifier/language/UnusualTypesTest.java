@@ -97,8 +97,8 @@ class UnusualTypesTest {
 
     @Test
     void a_generic_type_that_holds_itself_is_refused_with_the_path() {
-        assertThat(refusals(Stacked::new)).contains("field kept: type Stack holds itself (at Stack.below)");
-        assertThat(refusals(Nested::new)).contains("field kept: type Nest holds itself (at Nest.rest)");
+        assertThat(refusals(Stacked::new)).contains("field kept: type Stack is recursive (at Stack.below)");
+        assertThat(refusals(Nested::new)).contains("field kept: type Nest is recursive (at Nest.rest)");
     }
 
     @Test
@@ -107,13 +107,13 @@ class UnusualTypesTest {
                 Protocol.of(TellsStacks::new, spec -> spec.assume(ValueFaults.atMostLiars(p -> 1)));
 
         assertThat(Reader.create().read(protocol).refusals().toString())
-                .containsPattern("UnusualTypesTest.java:\\d+: error: the messages of round Tell, .*Stack holds itself");
+                .containsPattern("UnusualTypesTest.java:\\d+: error: the messages of round Tell, .*Stack is recursive");
     }
 
     @Test
     void a_type_may_be_nested_in_its_arguments_up_to_a_number_of_parts() {
         assertThat(refusals(Deep::new)).isEqualTo("[]");
-        assertThat(refusals(Huge::new)).contains("field kept: a value with more than 1000 parts");
+        assertThat(refusals(Huge::new)).contains("field kept: a value has more than 1000 components");
     }
 
     @Tag("medium")

@@ -195,6 +195,6 @@ class RootCausesTest {
                         .findFirst()
                         .orElseThrow())
                 .contains("name=\"agreement\"");
-        assertThat(xml).contains("of which not all are true</skipped>");
+        assertThat(xml).contains("some of which are false</skipped>");
     }
 }

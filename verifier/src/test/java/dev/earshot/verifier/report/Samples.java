@@ -274,7 +274,7 @@ public final class Samples {
         return report(
                 "RootRule",
                 List.of(new Refusal(at(42), """
-                    ToyOneThirdRule.java:42: error: floating-point arithmetic; compare integers instead, as in 3 * k > 2 * n
+                    ToyOneThirdRule.java:42: error: floating-point arithmetic is not supported; compare integers instead, as in 3 * k > 2 * n
                         return (int) Math.sqrt(i);
                                           ^
                         in RootRule.Vote.deeper

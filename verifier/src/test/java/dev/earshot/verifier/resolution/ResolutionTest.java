@@ -142,7 +142,7 @@ class ResolutionTest {
                 .isEqualTo(Comparable.class);
         assertThatThrownBy(() -> resolution.method(Comparable.class, "compareWith", "()I"))
                 .isInstanceOf(Unresolved.class)
-                .hasMessage("method compareWith()I of java.lang.Comparable is not found; compile both anew");
+                .hasMessage("method compareWith()I of java.lang.Comparable is not found; recompile both classes");
     }
 
     interface Named {
@@ -171,6 +171,6 @@ class ResolutionTest {
                 .isEqualTo(Below.class);
         assertThatThrownBy(() -> resolution.field(Below.class, "SIZE", "S"))
                 .isInstanceOf(Unresolved.class)
-                .hasMessage("field SIZE of " + Below.class.getName() + " is not found; compile both anew");
+                .hasMessage("field SIZE of " + Below.class.getName() + " is not found; recompile both classes");
     }
 }

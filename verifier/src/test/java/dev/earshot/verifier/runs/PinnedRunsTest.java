@@ -64,7 +64,7 @@ class PinnedRunsTest {
 
         Stream<String> verdicts = report.claims().stream()
                 .map(claim -> claim.name() + ": " + claim.verdict().strength() + rounds(claim.verdict()));
-        Stream<String> limits = report.notes().stream().filter(note -> note.startsWith("against"));
+        Stream<String> limits = report.notes().stream().filter(note -> note.startsWith("for "));
         Golden.assertSame(
                 "runs/" + name + ".txt", Stream.concat(verdicts, limits).collect(joining("\n", "", "\n")));
     }

@@ -97,7 +97,7 @@ class PremisesTest {
 
         assertThat(Explorer.explore(protocol, ExplorationOptions.of(2))).isInstanceOf(Exploration.Holds.class);
         assertThatThrownBy(() -> Explorer.explore(protocol, ExplorationOptions.of(3)))
-                .hasMessage("Echo cannot run as asked: it demands one of the first two (n = 3, f = 0)");
+                .hasMessage("Echo cannot run as asked: it requires one of the first two (n = 3, f = 0)");
     }
 
     @Test
@@ -110,7 +110,7 @@ class PremisesTest {
         assertThatThrownBy(() -> Explorer.explore(protocol, ExplorationOptions.of(2)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageMatching(
-                        "the constraint \"lowered\" at PremisesTest.java:\\d+ becomes false during a run, .*");
+                        "the constraint \"lowered\" at PremisesTest.java:\\d+ becomes false during a run; .*");
         assertThatThrownBy(() -> Sampler.of(protocol, 2).runs(100).sample()).hasMessageContaining("\"lowered\"");
     }
 

@@ -145,8 +145,8 @@ class WeakeningTest {
 
         assertThat(found)
                 .extracting(each -> each.without().detail())
-                .containsOnly(
-                        "what is assumed contradicts itself: \"possible in Second: no-split, one is deaf in Second\" is false for every n allowed; mend that first");
+                .containsOnly("the assumptions contradict each other: \"possible in Second: no-split, one is deaf in"
+                        + " Second\" is false for every n allowed; fix that first");
     }
 
     @Tag("medium")
@@ -157,6 +157,6 @@ class WeakeningTest {
             spec.invariant("all and none", g -> g.forAll(p -> p.x) && g.none(p -> p.x));
         });
 
-        assertThat(found.get(0).without().detail()).doesNotContain("what is assumed");
+        assertThat(found.get(0).without().detail()).doesNotContain("what is assumed", "the assumptions contradict");
     }
 }

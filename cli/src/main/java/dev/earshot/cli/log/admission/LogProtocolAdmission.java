@@ -45,7 +45,7 @@ public final class LogProtocolAdmission {
         if (verdict == Exit.REFUTED && !hasStore && !allowsRefuted) {
             console.out()
                     .println("REFUTED: a run breaks a claim of " + protocol.name()
-                            + ", so no log is begun with it; mend it, or give --allow-refuted");
+                            + ", so no log is started with it; fix it, or give --allow-refuted");
             return Optional.empty();
         }
         if (verdict != Exit.HOLDS) {
@@ -63,7 +63,9 @@ public final class LogProtocolAdmission {
         if (given.isEmpty()) {
             return protocol;
         }
-        console.err().println("note: a log has any inputs, so " + protocol.name() + " is verified without " + given);
+        console.err()
+                .println("note: a log accepts arbitrary inputs, so " + protocol.name() + " is verified without "
+                        + given);
         return protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !given.contains(name)));
     }
 

@@ -212,7 +212,7 @@ public final class LogExperimentCommand implements Command {
         require(runs <= MOST_RUNS, "--runs " + runs + " is too many: the limit is " + MOST_RUNS);
         require(
                 seed <= Long.MAX_VALUE - runs + 1,
-                "--seed " + seed + " leaves no seeds for " + runs + " --runs; begin with a smaller one");
+                "--seed " + seed + " is too large for " + runs + " consecutive seeds; give a smaller one");
         require(isWithin(timeout, Duration.ofMillis(10), Duration.ofHours(1)), "--timeout must be from 10ms to 60m");
         require(isWithin(duration, Duration.ofMillis(1), Duration.ofDays(1)), "--duration must be from 1ms to 1440m");
         require(

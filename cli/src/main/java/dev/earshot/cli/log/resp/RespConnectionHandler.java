@@ -56,7 +56,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     private static final int UPGRADE_MILLIS = 200;
     private static final int UPGRADE_TRIES = 5;
     private static final String NO_EFFECT = "TRYAGAIN the command had no effect: ";
-    private static final String NO_ANSWER = "the log does not answer; see whether a majority of the members is up";
+    private static final String NO_ANSWER = "the log does not answer; check that a majority of the members is up";
     private static final String NOT_UPGRADED =
             "it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 

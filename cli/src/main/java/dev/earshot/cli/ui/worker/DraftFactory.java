@@ -75,13 +75,13 @@ final class DraftFactory {
         ScheduleDraft.requireWithinLimits(file.n(), 0);
         Class<?> type = classes.find(file.protocol())
                 .orElseThrow(() -> new InputException("'" + name + "' is a run of " + file.protocol()
-                        + ", which is not in the catalogue and not on --classpath; say with --classpath where it is"));
+                        + ", which is not in the catalogue and not on --classpath; add its classes to --classpath"));
         Protocol<?> protocol = Protocols.make(type, file.parameters());
         Recording recording = file.decode(protocol);
         ScheduleDraft draft = LoadedDraft.draft(protocol, recording.schedule());
         return new Done(
                 difference(protocol, recording)
-                        .map(what -> "the code does something else than '" + name + "' recorded: " + what)
+                        .map(what -> "the code behaves differently from the recording '" + name + "': " + what)
                         .orElse(""),
                 List.of(draft));
     }

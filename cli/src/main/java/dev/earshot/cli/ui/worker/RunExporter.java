@@ -60,8 +60,8 @@ final class RunExporter {
         RunView again = RunView.of(trace);
         for (int i = 0; i <= again.last(); i++) {
             if (i > run.last() || !values(again, i).equals(values(run, i))) {
-                throw new InputException("the code does something else when this run is executed again, so the file"
-                        + " would hold another run; save it as SVG or HTML, and use coin() for chance");
+                throw new InputException("the code is not deterministic, so this run cannot be saved for replay;"
+                        + " save it as SVG or HTML, and use coin() for randomness");
             }
         }
         return trace;

@@ -104,7 +104,7 @@ class RunExporterTest {
             assertThat(saved(run, "itf")).contains("Counter");
             Thread.currentThread().setName("8");
 
-            assertThatThrownBy(() -> saved(run, "itf")).hasMessageContaining("the file would hold another run");
+            assertThatThrownBy(() -> saved(run, "itf")).hasMessageContaining("this run cannot be saved for replay");
         } finally {
             Thread.currentThread().setName(name);
         }

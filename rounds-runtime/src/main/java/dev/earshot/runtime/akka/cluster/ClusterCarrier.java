@@ -65,7 +65,7 @@ public final class ClusterCarrier implements Carrier {
     public ClusterCarrier(GroupConfig group, String process, Optional<Tls> tls, Consumer<String> notices) {
         if (group.keys().isPresent() != tls.isPresent()) {
             throw new IllegalArgumentException(
-                    "a carrier has TLS exactly if its group has; give what GroupConfig.tls gives");
+                    "the carrier must use TLS if and only if its group does; pass the result of GroupConfig.tls");
         }
         this.group = group;
         this.own = group.members().get(group.indexOf(process));

@@ -121,9 +121,9 @@ public record GroupConfig(
      */
     public Optional<Tls> tls(String holder, boolean insecure, Consumer<String> notices) {
         if (keys.isEmpty() && !insecure && !members.stream().allMatch(Endpoint::isLoopback)) {
-            throw new RefusedException(
-                    "the group '" + name
-                            + "' has addresses that are not loopback, and no TLS: anybody could vote and propose; add a section tls, or say --insecure");
+            throw new RefusedException("the group '" + name
+                    + "' has addresses that are not loopback, and no TLS: anybody could vote and propose;"
+                    + " add a section tls, or give --insecure");
         }
         return keys(holder).map(files -> new Tls(files, name, holder, notices));
     }
@@ -149,8 +149,8 @@ public record GroupConfig(
         }
         for (Path file : files) {
             if (Files.exists(file)) {
-                throw new RefusedException(
-                        file + " is there, and no key or certificate is overwritten; remove them all to get new ones");
+                throw new RefusedException(file + " already exists, and keys and certificates are never overwritten;"
+                        + " remove them all to get new ones");
             }
         }
         TestAuthority authority = new TestAuthority(name);

@@ -47,7 +47,7 @@ final class GroupFile {
         new TreeMap<>(section.root()).forEach((key, value) -> {
             if (!List.of(keys).contains(key)) {
                 throw new RefusedException(value.origin().description() + ": unknown key '" + key + "'"
-                        + Nearest.question(key, List.of(keys)) + "; the keys here are " + String.join(", ", keys));
+                        + Nearest.question(key, List.of(keys), "the keys here are " + String.join(", ", keys)));
             }
         });
     }
@@ -121,13 +121,13 @@ final class GroupFile {
                 if (port != 0 && !taken.add(it.canonicalHost() + ":" + port)) {
                     throw new RefusedException(
                             each.origin().description() + ": " + ClusterCarrier.host(it) + ":" + port
-                                    + " is there twice; each member needs ports of its own, and its client-port is its port + 100 unless said");
+                                    + " is used twice; each member needs its own ports, and client-port defaults to port + 100");
                 }
             }
             members.add(it);
         }
         if (members.isEmpty()) {
-            throw bad("members", "a group has one member at least");
+            throw bad("members", "a group needs at least one member");
         }
         return members;
     }
@@ -190,7 +190,7 @@ final class GroupFile {
                     "");
         }
         if (section.hasPath("certificate") || section.hasPath("key")) {
-            throw bad("store", "a store stands in the place of certificate and key");
+            throw bad("store", "give either a store, or a certificate and a key");
         }
         return new KeyFiles(authority, file("store", "", holders), Optional.empty(), section.getString("password"));
     }

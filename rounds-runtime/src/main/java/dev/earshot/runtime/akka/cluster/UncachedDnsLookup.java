@@ -41,8 +41,9 @@ public final class UncachedDnsLookup {
                                 type.getMethod("staticFieldOffset", Field.class).invoke(unsafe, cache));
             } catch (ReflectiveOperationException | RuntimeException e) {
                 MemberLog.warn(
-                        "this JVM's cache of names is out of reach, so a member that moves is found late; set the"
-                                + " security properties networkaddress.cache.ttl and networkaddress.cache.negative.ttl to 0",
+                        "this JVM's DNS cache cannot be bypassed, so a member that changes its address is found"
+                                + " late; set the security properties networkaddress.cache.ttl and"
+                                + " networkaddress.cache.negative.ttl to 0",
                         e);
                 return new HashMap<>();
             }

@@ -153,7 +153,7 @@ class GroupFileTest {
         assertThat(read.host()).isEqualTo(host.replaceAll("[\\[\\]]", ""));
         assertThat(read.bind()).isEqualTo("::1");
         assertThat(read.isLoopback()).isTrue();
-        refused("members = [" + member + ", { host = \"0::1\", port = 1 }]", "[0::1]:1 is there twice");
+        refused("members = [" + member + ", { host = \"0::1\", port = 1 }]", "[0::1]:1 is used twice");
         refused("members = [{ host = \"[::1]:7100\", port = 1 }]", "without a port");
     }
 

@@ -87,10 +87,8 @@ public final class ClassFiles {
                 .flatMap(file -> file.methods.stream())
                 .anyMatch(method -> method.name.equals("$jacocoInit"));
         if (counts) {
-            throw new Unreadable(
-                    "JaCoCo has added code to this class file that counts what is executed; verify the classes as they"
-                            + " were compiled, before they are instrumented, or use JaCoCo's agent, which leaves files as"
-                            + " they are");
+            throw new Unreadable("JaCoCo has instrumented this class file; verify the original classes, or use JaCoCo's"
+                    + " agent, which does not change files");
         }
     }
 
@@ -231,7 +229,7 @@ public final class ClassFiles {
             // it has the cause and its line, which the caller reports
             throw e;
         } catch (ClassNotFoundException | Error e) {
-            throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; mend its constants");
+            throw new Unreadable("the static initialiser of " + type.getSimpleName() + " throws; fix its constants");
         }
     }
 

@@ -15,9 +15,9 @@ public final class Suggestions {
             java.(lang|math).(Number|Integer|Long|Short|Byte|Float|Double|Big.*)[.].*Value: a conversion that changes numbers that do not fit; use one type throughout
             java.lang.(Strict)?Math.(floor|ceil)(Div|Mod).*: a division that does not round towards zero; use / and % by a constant, and treat negative numbers apart
             java.lang.(Strict)?Math[.].*Exact: arithmetic that throws on overflow; use the plain operators on one type, which are proved not to overflow
-            java.lang.Math[.].*: floating-point or bit arithmetic; compare integers instead, as in 3 * k > 2 * n
-            java.lang.StrictMath[.].*: floating-point arithmetic; compare integers instead, as in 3 * k > 2 * n
-            java.lang.String[.].*: strings; use an enum or a record of what the text would say
+            java.lang.Math[.].*: floating-point and bit arithmetic are not supported; compare integers instead, as in 3 * k > 2 * n
+            java.lang.StrictMath[.].*: floating-point arithmetic is not supported; compare integers instead, as in 3 * k > 2 * n
+            java.lang.String[.].*: strings are not supported; use an enum or a record
             java.lang.System[.].*: the clock, the environment or output; a round depends on its mailbox and state only
             java.lang.Thread[.].*: threads; rounds run alone
             dev.earshot.specs.Pid[.].*: the name of a process; use index(), or compare with ==
@@ -30,7 +30,7 @@ public final class Suggestions {
             java.n?io[.].*: input or output; a round depends on its mailbox and state only
             java.time.*: the clock; a round depends on its mailbox and state only
             java.util.Comparator[.].*: not supported; use comparingInt, or a lambda that compares
-            java.util.OptionalDouble[.].*: floating-point arithmetic; use OptionalInt or OptionalLong
+            java.util.OptionalDouble[.].*: floating-point arithmetic is not supported; use OptionalInt or OptionalLong
             java.util.Objects[.].*: not supported; compare the values themselves, with equals or compareTo
             java.util.Iterator[.].*: not supported; use for (M m : in), or removeIf
             java.util.(Arrays.ArrayList|Collections.Unmodifiable).*: a constant that is a view, whose content could change; declare it with List.of, Set.of, Map.of or copyOf

@@ -32,7 +32,7 @@ public final class Unreadable extends RuntimeException {
                 ? known
                 : new Unreadable(
                         problem instanceof ArithmeticException
-                                ? "a number beyond those with which a proof can calculate, which are those of long ("
+                                ? "a number exceeds the range of long, which is the limit for proofs ("
                                         + problem.getMessage() + "); use smaller constants"
                                 : problem.getMessage());
     }

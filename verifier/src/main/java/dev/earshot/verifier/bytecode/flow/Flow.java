@@ -46,7 +46,8 @@ public final class Flow {
         for (TryCatchBlockNode handler : method.tryCatchBlocks) {
             if (!blocks.get(labels.get(handler.handler)).doomed) {
                 throw new Unreadable(
-                                "try/catch or try/finally; test for the condition instead of catching the exception",
+                                "try/catch and try/finally are not supported;"
+                                        + " test for the condition instead of catching the exception",
                                 "try")
                         .at(labels.get(handler.start));
             }
@@ -215,7 +216,7 @@ public final class Flow {
                 headers.add(entry);
             }
             if (headers.size() != 1) {
-                throw new Unreadable("a loop that is entered in two places; loop with for (M m : in)")
+                throw new Unreadable("a loop with two entry points is not supported; loop with for (M m : in)")
                         .at(component.iterator().next());
             }
             loops.put(headers.iterator().next(), component);

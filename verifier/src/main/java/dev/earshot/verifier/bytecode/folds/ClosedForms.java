@@ -183,8 +183,8 @@ public final class ClosedForms {
     private Form form(Recurrence recurrence) {
         Form form = forms.get(recurrence.symbol());
         if (form == null) {
-            throw new Unreadable(
-                    "a loop computes what is neither a count, a flag nor a choice of one element, such as a sum of messages; add constants only, as in in.count(m -> …)");
+            throw new Unreadable("a loop may count, set a flag or select an element, but this one computes something"
+                    + " else, such as a sum of messages; add constants only, as in in.count(m -> …)");
         }
         return form;
     }

@@ -189,9 +189,9 @@ public record FoldDomain(List<Var> variables, Term member, List<Term> identity, 
         if (parts.isEmpty()) {
             return IndexInterval.of(plain)
                     .map(IndexInterval::size)
-                    .orElseThrow(
-                            () -> new Unreadable(
-                                    "a count of pairs, or of the values in a stored collection; count processes, as in in.count(m -> …)"));
+                    .orElseThrow(() ->
+                            new Unreadable("counting pairs, or the values in a stored collection, is not supported;"
+                                    + " count processes, as in in.count(m -> …)"));
         }
         Term sum = Terms.integer(0);
         Term counted = Literal.FALSE;

@@ -97,7 +97,9 @@ final class Activation {
     Val run(List<Val> arguments, Map<Object, Val> heap) {
         MethodNode method = code.method();
         if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-            throw new Unreadable("a synchronized method; rounds run alone, leave the lock out", method.name);
+            throw new Unreadable(
+                    "synchronized methods are not supported; remove the lock, since a process runs on one thread",
+                    method.name);
         }
         if ((method.access & (Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT)) != 0) {
             throw new Unreadable(code.name() + " has no body to read", method.name);

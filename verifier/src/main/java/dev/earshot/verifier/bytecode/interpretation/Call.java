@@ -216,12 +216,12 @@ public record Call(
         List<Class<?>> widths = List.of(Byte.class, Short.class, Integer.class, Long.class, BigInteger.class);
         if (box.datum() instanceof Datum.Atom atom
                 && widths.indexOf(atom.type()) > "BSIJ".indexOf(to.getDescriptor())) {
-            throw refusal(Describe.kind(box) + " is narrowed by a cast that is not checked; leave the cast out");
+            throw refusal(Describe.kind(box) + " is narrowed by an unchecked cast; remove the cast");
         }
         Sort sort = primitive == boolean.class ? Sort.BOOL : Sort.INT;
         if (box.datum() instanceof Datum.Atom atom && atom.term().sort() != sort) {
-            throw refusal(Describe.kind(box) + " is unboxed as " + primitive
-                    + " by a cast that is not checked; leave the cast out");
+            throw refusal(
+                    Describe.kind(box) + " is unboxed as " + primitive + " by an unchecked cast; remove the cast");
         }
         return Val.of(term(box, sort), primitive);
     }

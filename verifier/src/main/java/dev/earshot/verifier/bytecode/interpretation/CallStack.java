@@ -45,7 +45,7 @@ final class CallStack {
                 || entered.stream().anyMatch(frame -> haveSameShapes(frame.arguments(), arguments))) {
             recursive.add(method);
             throw new Unreadable(
-                    "recursion: " + code.name() + " calls itself; each round is a bounded computation", method.name);
+                    "recursion: " + code.name() + " calls itself, which is not supported; use a loop", method.name);
         }
         frames.push(new Frame(method, arguments));
     }

@@ -64,7 +64,7 @@ public final class Casts {
                 return Literal.TRUE;
             }
             throw new Unreadable(
-                    "instanceof on " + Describe.kind(value) + ", whose class is open"
+                    "instanceof on " + Describe.kind(value) + ", whose class is not known"
                             + (known != null && ClassFiles.isOfJdk(known)
                                     ? "; use the interface that it is declared with"
                                     : ""),

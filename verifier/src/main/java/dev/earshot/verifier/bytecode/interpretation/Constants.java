@@ -155,8 +155,8 @@ public final class Constants {
             return machine.model.ofSample(object);
         }
         if (object instanceof Comparator<?> && object.getClass().isHidden() && ClassFiles.isOfJdk(object.getClass())) {
-            throw new Unreadable(
-                    "a comparator in a field; build it where it is used, or return it from a static method");
+            throw new Unreadable("a comparator in a field is not supported;"
+                    + " build it where it is used, or return it from a static method");
         }
         Optional<Val.Lambda> lambda = Lambdas.of(object, this);
         return lambda.isPresent() ? lambda.get() : new Val.Live(object);

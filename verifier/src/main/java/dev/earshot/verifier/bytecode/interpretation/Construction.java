@@ -25,14 +25,14 @@ public final class Construction {
     static Val.Allocated allocate(Machine machine, Class<?> type) {
         if (type.isAnonymousClass()) {
             throw new Unreadable(
-                    "an anonymous class; only records are made in rounds and claims: write a lambda or a record",
-                    "new");
+                    "anonymous classes are not supported in rounds and claims; write a lambda or a record", "new");
         }
         boolean isPart = RoundProcess.class.isAssignableFrom(type) && machine.target.inConstructor;
         if (!isPart && !type.isRecord() && !LibraryMethodLookup.isCollection(type) && !ClassFiles.isHelper(type)) {
             throw new Unreadable(
                     "new " + type.getSimpleName()
-                            + "; only your own classes, arrays, lists, sets and maps are made in rounds and claims: "
+                            + " is not supported; rounds and claims may create only your own classes, arrays, lists,"
+                            + " sets and maps: "
                             + (Random.class.isAssignableFrom(type)
                                     ? "for randomness use coin() or in.commonCoin()"
                                     : "use one of those"),

@@ -121,7 +121,8 @@ public final class Equality {
         Call before = call.apart();
         Val result = Invocations.ofObject(of, Object.class);
         if (!call.heap().entrySet().containsAll(before.heap().entrySet())) {
-            throw call.refusal("an equals changes something, and the library need not call it; let it only compare");
+            throw call.refusal(
+                    "an equals method has side effects, and the library may skip the call; let it only compare");
         }
         return call.term(result, Sort.BOOL);
     }
@@ -168,9 +169,8 @@ public final class Equality {
                 && !type.isArray()
                 && isWritten(call.machine(), call.files().selected(type, "equals", EQUALS))
                 && equal(call, value, value) != Literal.TRUE) {
-            throw call.refusal("a comparison that is true of one and the same " + type.getSimpleName()
-                    + " without asking its equals, which is not seen to say so too; write an equals that is true of"
-                    + " a value and itself");
+            throw call.refusal("this comparison takes a " + type.getSimpleName()
+                    + " to equal itself, but its equals may not be reflexive; write a reflexive equals");
         }
     }
 
@@ -183,12 +183,12 @@ public final class Equality {
     }
 
     public static void requireBuiltIn(Call call, Datum datum, String advice) {
-        refuseWritten(call, datum, "equals", EQUALS, "an equals of its own; " + advice);
+        refuseWritten(call, datum, "equals", EQUALS, "a custom equals; " + advice);
     }
 
     /** Refuses values with a hand-written {@code hashCode}, which a hash table would run although it is not read. */
     public static void requireBuiltInHash(Call call, Datum datum) {
-        refuseWritten(call, datum, "hashCode", "()I", "a hashCode of its own; leave that hashCode out");
+        refuseWritten(call, datum, "hashCode", "()I", "a custom hashCode; remove that hashCode");
     }
 
     private static void refuseWritten(Call call, Datum datum, String method, String descriptor, String what) {
@@ -232,7 +232,7 @@ public final class Equality {
             return options(call, first, second);
         }
         if (left instanceof Datum.Table first && right instanceof Datum.Table second) {
-            String advice = "compare the entries of the maps one by one, or leave that equals out";
+            String advice = "compare the entries of the maps one by one, or remove that equals";
             requireBuiltIn(call, first, advice);
             requireBuiltIn(call, second, advice);
             Var key = first.key().renewed();

@@ -71,7 +71,7 @@ final class Fields {
             throw new Unreadable(
                     "field " + field.getName() + " of "
                             + field.getDeclaringClass().getName() + " is " + (isStatic ? "not " : "")
-                            + "static now; compile both anew",
+                            + "static now; recompile both classes",
                     field.getName());
         }
         return field;
@@ -84,7 +84,8 @@ final class Fields {
         }
         if (!Modifier.isFinal(field.getModifiers())) {
             throw new Unreadable(
-                    "the static field " + instruction.name + " is not final, so it is no constant", instruction.name);
+                    "the static field " + instruction.name + " is not final, so it is not a constant",
+                    instruction.name);
         }
         ClassFiles.initialise(field.getDeclaringClass());
         step.machine().reproducible.requireInitialised(field.getDeclaringClass());
@@ -167,7 +168,7 @@ final class Fields {
         if (!Modifier.isFinal(field.getModifiers())) {
             throw new Unreadable(
                     "field " + field.getName() + " of "
-                            + field.getDeclaringClass().getName() + " is not final, so it is no constant",
+                            + field.getDeclaringClass().getName() + " is not final, so it is not a constant",
                     field.getName());
         }
         Val value = machine.constants.read(field, object);

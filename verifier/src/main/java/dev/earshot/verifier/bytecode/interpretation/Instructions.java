@@ -34,8 +34,9 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /** What the instructions that do not jump do to a frame. */
 public final class Instructions {
-    private static final String FLOATING = "floating-point arithmetic; compare integers instead, as in 3 * k > 2 * n";
-    private static final String BITS = "bit arithmetic; what is decided for every n is linear: sums and comparisons";
+    private static final String FLOATING =
+            "floating-point arithmetic is not supported; compare integers instead, as in 3 * k > 2 * n";
+    private static final String BITS = "bit arithmetic is not supported; use sums and comparisons";
 
     private Instructions() {}
 
@@ -95,7 +96,7 @@ public final class Instructions {
             if (value instanceof Float) {
                 throw new Unreadable(FLOATING, value.toString(), value + "f", "double", "float");
             }
-            throw new Unreadable("a constant of a kind that is not read");
+            throw new Unreadable("this kind of constant is not supported");
         });
     }
 
@@ -214,8 +215,8 @@ public final class Instructions {
                         .anyMatch(it -> it.equals(Vocabulary.PHASE) || it.role() == Role.STATE);
         if (grows && (a == Terms.n() || b == Terms.n())) {
             throw new IllegalArgumentException("the product of " + a + " and " + b
-                    + " is not linear, so it cannot be decided for every n; multiply by a constant, or for a ballot"
-                    + " keep the counter and position() in a record and compare them in that order");
+                    + " is not linear, which proofs require; multiply by a constant, or for a ballot keep the"
+                    + " counter and position() in a record and compare them in that order");
         }
         return Terms.mul(a, b);
     }
@@ -287,13 +288,14 @@ public final class Instructions {
             List<Val> operands = frame.pop(1);
             if (opcode == Opcodes.MONITORENTER) {
                 step.compute(1, operands, () -> {
-                    throw new Unreadable("synchronized; rounds run alone, leave the lock out", "synchronized");
+                    throw new Unreadable(
+                            "synchronized is not supported; remove the lock, since a process runs on one thread",
+                            "synchronized");
                 });
             }
         } else if (opcode >= Opcodes.I2B && opcode <= Opcodes.I2S) {
             unary(step, 1, value -> {
-                throw new Unreadable(
-                        "a narrowing cast; integers are mathematical in a proof: use one type throughout", "(");
+                throw new Unreadable("narrowing casts are not supported; use one integer type throughout", "(");
             });
         } else {
             floating(step, opcode);

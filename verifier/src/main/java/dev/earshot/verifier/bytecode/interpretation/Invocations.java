@@ -109,7 +109,7 @@ final class Invocations {
         if (Modifier.isStatic(method.getModifiers()) != isStatic) {
             throw new Unreadable(
                     "a call of " + method.getName() + ", which is " + (isStatic ? "not " : "") + "static in "
-                            + method.getDeclaringClass().getName() + " now; compile both anew",
+                            + method.getDeclaringClass().getName() + " now; recompile both classes",
                     method.getName());
         }
     }
@@ -172,7 +172,7 @@ final class Invocations {
         boolean kept = call.machine().meaning(named).isPresent() || ClassFiles.isOfJdk(named.getDeclaringClass());
         if (!kept) {
             throw call.refusal("a call of " + call.name() + " on " + Describe.kind(receiver)
-                    + ", whose class is open, so which method runs is not known");
+                    + ", which may be a subclass, so the method that runs is unknown");
         }
         return run(call, named);
     }

@@ -89,7 +89,7 @@ public final class Jumps {
             return truth(step, operands, () -> compare(a, comparison, b));
         }
         return truth(step, operands, () -> {
-            throw new Unreadable("an instruction that javac has not made for 20 years (jsr)");
+            throw new Unreadable("the obsolete instruction jsr is not supported; recompile the class");
         });
     }
 

@@ -39,7 +39,7 @@ public final class Lambdas {
             step.push(result.getSize(), arguments, () -> {
                 throw new Unreadable(
                         bootstrap.equals("java/lang/invoke/StringConcatFactory")
-                                ? "strings; use an enum or a record of what the text would say"
+                                ? "strings are not supported; use an enum or a record"
                                 : "a construct that is compiled to a call of " + bootstrap.replace('/', '.'));
             });
         }

@@ -148,8 +148,8 @@ final class Layouts {
 
     private Layout whole(String name, ValueType type, boolean set, Owner owner) {
         TypePath.of(type).recursion().ifPresent(place -> {
-            throw new Unreadable("type " + place.type().raw().getSimpleName() + " holds itself" + place.where()
-                    + ", so that its values have no largest size; keep what is needed of it in fields");
+            throw new Unreadable("type " + place.type().raw().getSimpleName() + " is recursive" + place.where()
+                    + ", so its values have no size limit; keep only what you need of it in fields");
         });
         parts = 0;
         return of(name, TypePath.of(type), set, owner);
@@ -165,8 +165,8 @@ final class Layouts {
             return new Layout.Maybe(owner.function(unused(name + ".set"), Sort.BOOL), content, false);
         }
         if (++parts > MOST_PARTS) {
-            throw new Unreadable("a value with more than " + MOST_PARTS
-                    + " parts, for each of which a proof needs a function; keep what is needed of it in smaller types");
+            throw new Unreadable("a value has more than " + MOST_PARTS
+                    + " components, which is the limit for proofs; use smaller types");
         }
         ValueType type = place.type();
         // a queue from outside could be a PriorityQueue
@@ -225,14 +225,12 @@ final class Layouts {
 
     private String nameOf(TypeVariable<?> variable) {
         if (variable.getName().equals("String")) {
-            throw new Unreadable("a type variable called " + variable.getName()
-                    + ", as a class of the JDK is, whose values would be taken for its objects; call it V");
+            throw new Unreadable("the type variable " + variable.getName()
+                    + " has the name of a JDK class; rename it, for example to V");
         }
         if (!process.contains(variable.getGenericDeclaration())) {
-            throw new Unreadable("the type variable " + variable.getName() + " of "
-                    + variable.getGenericDeclaration()
-                    + ", of which it is not known here what it stands for; name the type, or let the algorithm have the"
-                    + " type variable");
+            throw new Unreadable("the type variable " + variable.getName() + " of " + variable.getGenericDeclaration()
+                    + " cannot be resolved here; name the type, or declare the type variable on the algorithm");
         }
         return variable.getName();
     }

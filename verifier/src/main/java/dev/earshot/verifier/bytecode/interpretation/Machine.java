@@ -102,7 +102,7 @@ public final class Machine {
      */
     public Val call(ClassFiles.Code code, List<Val> arguments, Map<Object, Val> heap, Path path, Site caller) {
         if (caller != null && caller.depth() > DEEPEST) {
-            throw new Unreadable("more than " + DEEPEST + " calls inside each other", code.method().name);
+            throw new Unreadable("calls are nested more than " + DEEPEST + " deep", code.method().name);
         }
         checkpoint.run();
         ClassFiles.initialise(code.owner());

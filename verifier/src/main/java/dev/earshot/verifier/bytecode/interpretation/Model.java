@@ -318,7 +318,7 @@ public final class Model {
             if (process.view().moment() == null) {
                 throw new Unreadable(
                         "state field " + field.getName()
-                                + " in a constraint on the parameters; it may speak of parameters and n() only",
+                                + " is used in a constraint, which may refer only to parameters and n()",
                         field.getName());
             }
             return new Val.Data(
@@ -414,15 +414,14 @@ public final class Model {
                 throw new Unreadable(
                         "field " + field.getName() + " is left with "
                                 + (value instanceof Val.Clash clash ? clash.message() : Describe.kind(value))
-                                + "; the state is made of numbers, truth values, enums, records and values",
+                                + "; a field may hold numbers, booleans, enums, records and values",
                         field.getName());
             }
             if (!fits(key, data.datum())) {
                 throw new Unreadable(
                         "field " + field.getName() + " is left with " + Describe.kind(data)
                                 + " that is not of its type, "
-                                + field.getGenericType().getTypeName()
-                                + ", by a cast that is not checked; the proof would be of other values: leave the cast out",
+                                + field.getGenericType().getTypeName() + ", through an unchecked cast; remove the cast",
                         field.getName());
             }
             Target.requireSame(data.datum(), "field " + field.getName());

@@ -35,7 +35,7 @@ public final class Switches {
         if (Numbers.term(index) instanceof Literal literal) {
             return Val.integer(table[(int) literal.value()]);
         }
-        throw new Unreadable("a table of a switch is used in another way than compilers do; compile the class again");
+        throw new Unreadable("a switch table is used in a way that no compiler generates; recompile the class");
     }
 
     /** The ordinal of an enum value: one case for each constant that it can be. */

@@ -153,9 +153,8 @@ public final class Target {
     /** Refuses a value that differs when assertions are switched off. */
     public static void requireSame(Term term, String what) {
         if (term.free().contains(ASSERTIONS_OFF)) {
-            throw new Unreadable(what
-                    + " depends on whether assertions are switched on; an assertion may only look: move what it does out of"
-                    + " it");
+            throw new Unreadable(
+                    what + " depends on whether assertions are enabled; move the side effect out of the assertion");
         }
     }
 

@@ -111,9 +111,7 @@ final class IntervalComprehensions {
     /** The term as the length of something new. */
     static Term length(Term term) {
         if (!isSmall(term) || (term instanceof Literal constant && constant.value() < 0)) {
-            throw new Unreadable(
-                    "a length that is neither a small constant, nor n(), nor a size; use one of those, or a Map",
-                    "new");
+            throw new Unreadable("a length must be a small constant, n() or a size; use one of those, or a Map", "new");
         }
         return term;
     }

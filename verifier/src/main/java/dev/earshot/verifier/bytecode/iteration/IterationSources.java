@@ -27,7 +27,8 @@ final class IterationSources {
     }
 
     private static final String AFFECTED =
-            "a loop changes what it goes through, or what its stream reads; go through a copy, as from toList()";
+            "a loop changes the collection that it iterates over, or that its stream reads;"
+                    + " iterate over a copy, as from toList()";
 
     private IterationSources() {}
 

@@ -42,7 +42,8 @@ final class JdkModelInliner {
         for (int i = Math.max(0, -shift); i < types.length; i++) {
             if (types[i].getClassName().matches("java.util.(Collection|List|.*Map|stream.Collector)")
                     && Casts.mayBeAuthors(call.argument(shift + i).target())) {
-                throw call.refusal("a collection or a collector of your own; use those of the JDK, or a loop");
+                throw call.refusal(
+                        "custom collections and collectors are not supported; use those of the JDK, or a loop");
             }
         }
     }

@@ -33,7 +33,9 @@ final class LoopReader {
     private static final int MOST_UNCERTAIN = 16;
 
     private static final String UNBOUNDED =
-            "a loop whose length is neither a small constant, nor at most n(), nor that of a collection; use for (M m : in) or for (int i = 0; i < n(); i++), with the bound as its first test; a field may be the bound if each iteration begins with list.get(i)";
+            "a loop must be bounded by a small constant, by n() or by the size of a collection;"
+                    + " use for (M m : in) or for (int i = 0; i < n(); i++), with the bound as its first test;"
+                    + " a field may be the bound if each iteration begins with list.get(i)";
 
     private final Loop loop;
     private final Call context;

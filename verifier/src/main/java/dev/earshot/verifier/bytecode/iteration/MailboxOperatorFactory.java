@@ -55,8 +55,8 @@ public final class MailboxOperatorFactory implements FirstElementEncoder.Operato
     @Override
     public Term declare(Kind kind, Var variable, Term member, Term key, Term rank) {
         if (!areAvailable() && !isOfSender(kind, variable, member, key)) {
-            throw new Unreadable(
-                    "a choice among the elements of a collection outside update; choose in update and keep the result in a field, or use anyMatch or allMatch");
+            throw new Unreadable("an element of a collection can be chosen only in update;"
+                    + " choose in update and keep the result in a field, or use anyMatch or allMatch");
         }
         boolean isDetermined = !chooses(kind) || !rank.equals(Tie.UNKNOWN.rank());
         int known = call.target().operators.size();

@@ -215,7 +215,7 @@ final class SetAndMapMeanings {
         if (key instanceof Datum.Product entry && entry.type() == Map.Entry.class) {
             throw call.refusal("an entry is used as a key; use its own key, or a record");
         }
-        Equality.requireBuiltIn(call, key, "leave that equals out");
+        Equality.requireBuiltIn(call, key, "remove that equals");
         Equality.requireBuiltInHash(call, key);
         if (in.origin().mayCompare()) {
             if (!(in.key() instanceof Datum.Nothing)
@@ -328,8 +328,8 @@ final class SetAndMapMeanings {
         Datum pattern = SymbolicCollections.pattern(one.key(), other.key());
         Datum.Keyed a = SymbolicCollections.over(one, pattern);
         Datum.Keyed b = SymbolicCollections.over(other, pattern);
-        Equality.requireBuiltIn(call, a.value(), "leave that equals out");
-        Equality.requireBuiltIn(call, b.value(), "leave that equals out");
+        Equality.requireBuiltIn(call, a.value(), "remove that equals");
+        Equality.requireBuiltIn(call, b.value(), "remove that equals");
         FoldDomain keys = FoldDomain.unordered(a.variables(), a.has());
         Term same = ComprehensionOperations.purely(
                 call,

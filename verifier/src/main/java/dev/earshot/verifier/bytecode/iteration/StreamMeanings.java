@@ -110,7 +110,7 @@ final class StreamMeanings {
         Val source = switch (call.name()) {
             case "stream" -> {
                 if (call.arguments().size() != 2 || !Literal.FALSE.equals(Numbers.asBool(call.argument(1)))) {
-                    throw new Unreadable("a parallel stream; use in.stream()", "stream");
+                    throw new Unreadable("parallel streams are not supported; use in.stream()", "stream");
                 }
                 yield IteratorMeanings.take(call, call.argument(0));
             }
@@ -144,8 +144,9 @@ final class StreamMeanings {
     private static Val range(Call call, Method method) {
         Term from = call.term(0, Sort.INT);
         Term to = Terms.add(call.term(1, Sort.INT), Terms.integer(call.name().equals("range") ? 0 : 1));
-        Unreadable refusal = call.refusal(
-                "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n()); a field may be the bound if the next function begins with list.get(i)");
+        Unreadable refusal = call.refusal("the length of a range must be a small constant or at most n();"
+                + " filter IntStream.range(0, n()); a field may be the bound if the next function begins"
+                + " with list.get(i)");
         if (method.getDeclaringClass() != IntStream.class) {
             throw refusal;
         }
@@ -218,7 +219,7 @@ final class StreamMeanings {
                 Val.of(ComprehensionOperations.count(call, IterationSources.runs(call, source)), long.class);
             case "toArray" -> {
                 if (!method.getReturnType().getComponentType().isPrimitive()) {
-                    throw new Unreadable("toArray of objects; use toList()", "toArray");
+                    throw new Unreadable("toArray of objects is not supported; use toList()", "toArray");
                 }
                 yield SymbolicHeap.allocate(
                         call,

@@ -26,7 +26,8 @@ import java.util.function.UnaryOperator;
  */
 final class SymbolicHeap {
     private static final String SHARED =
-            "a change of a collection that is immutable, received, or also held by another value; change a copy, as in new HashSet<>(set)";
+            "this changes a collection that is immutable, received, or also held by another value;"
+                    + " change a copy, as in new HashSet<>(set)";
 
     private SymbolicHeap() {}
 

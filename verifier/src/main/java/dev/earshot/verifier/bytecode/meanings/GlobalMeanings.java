@@ -199,8 +199,7 @@ final class GlobalMeanings {
     private static Term alterable(Call call, int index) {
         if (!call.model().isAltered()) {
             throw call.refusal(call.name()
-                    + " asks which messages arrived as they were sent, and no assumption says how messages may be"
-                    + " altered: assume a predicate of ValueFaults");
+                    + " needs an assumption on how messages may be altered; assume a predicate of ValueFaults");
         }
         return pid(call, index);
     }

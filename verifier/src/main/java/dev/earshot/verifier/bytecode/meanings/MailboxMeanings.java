@@ -312,7 +312,8 @@ final class MailboxMeanings {
 
     private static Val sent(Call call, Term addressed, Datum message) {
         if (call.path().lambdas() > 0) {
-            throw call.refusal("a send in a lambda that goes through several elements; use sendEach(q -> …)");
+            throw call.refusal(
+                    "send is not supported in a lambda that is applied to several elements; use sendEach(q -> …)");
         }
         Map<Object, Val> heap = call.heap();
         Term earlier = Numbers.term(heap.get(StackFrame.Sent.ADDRESSED));

@@ -39,7 +39,7 @@ final class PidMapMeanings {
 
     private static Val of(Call call) {
         if (call.term(0, Sort.INT) != Terms.n()) {
-            throw new Unreadable("PidMap.of(k, …) with a k other than n(); a map has a value for each process", "of");
+            throw new Unreadable("PidMap.of(k, …) is supported only with k = n(), one value for each process", "of");
         }
         Var q = Var.fresh("e", Sort.PID);
         Call each = call.on(call.path().each(q, Literal.TRUE, true));
@@ -58,7 +58,7 @@ final class PidMapMeanings {
                 content(call, call.argument(2)),
                 map(call).at(key));
         if (joined == null) {
-            throw new Unreadable("a PidMap with values of several types; let all be of one", "with");
+            throw new Unreadable("a PidMap has values of several types; use one type", "with");
         }
         return new Val.Data(new Datum.Table(key, joined));
     }

@@ -43,7 +43,7 @@ final class PidMeanings {
         });
         table.add(set, "all(int)", call -> {
             if (call.term(0, Sort.INT) != Terms.n()) {
-                throw new Unreadable("PidSet.all(k) with a k other than n(); processes are alike", "all");
+                throw new Unreadable("PidSet.all(k) is supported only with k = n()", "all");
             }
             return set(Var.fresh("e", Sort.PID), Literal.TRUE);
         });

@@ -116,7 +116,7 @@ final class ProcessMeanings {
         }
         if (call.path().isRepeated()) {
             throw new Unreadable(
-                    "coin() in a lambda or loop that goes through several elements; toss once, before", "coin");
+                    "coin() is not supported in a lambda or loop over several elements; toss once beforehand", "coin");
         }
         Function function = Function.of(call.model().unused("coin"), List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
         Term when = Terms.not(call.path().imply(Terms.not(Literal.TRUE)));

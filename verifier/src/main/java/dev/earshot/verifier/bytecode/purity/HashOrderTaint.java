@@ -94,19 +94,19 @@ final class HashOrderTaint {
         boolean mayTie = made.stream()
                 .anyMatch(type -> Comparable.class.isAssignableFrom(type) && !Enum.class.isAssignableFrom(type));
         if (sorted != null && mayTie) {
-            refusals.add(sorted, changing("a sorted copy beside a compareTo of your own,", "new"));
+            refusals.add(sorted, changing("a sorted copy with a custom compareTo", "new"));
         }
         if (loose == null) {
             return;
         }
         doubtful.forEach((site, call) -> refusals.add(
                 site,
-                "a collection is traversed where a constant is computed, and it may be a hash table, which another run orders otherwise; use a List or a TreeSet, and declare it as one",
+                "the initialiser of a constant iterates over what may be a hash table, whose order can"
+                        + " differ between runs; use a List or a TreeSet, and declare it as one",
                 call.name.replace("<init>", "new")));
         for (Class<?> type : made) {
             if (Receivers.keyMethods(files, type).stream().anyMatch(code -> !code.isOfRecord())) {
-                refusals.add(
-                        loose, changing("a hash table beside the equals or hashCode of " + type.getSimpleName() + ","));
+                refusals.add(loose, changing("a hash table with the equals or hashCode of " + type.getSimpleName()));
             }
         }
     }

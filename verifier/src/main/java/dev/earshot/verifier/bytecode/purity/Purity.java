@@ -39,7 +39,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * from a field is refused. The methods that the JDK and the model may call on an object are inspected with its class.
  */
 public final class Purity {
-    private static final String RULE = "; it is called any number of times, so it changes nothing";
+    private static final String RULE = "; it may be called any number of times, so it must have no side effects";
 
     private final ClassFiles files;
     private final Refusals refusals;
@@ -196,7 +196,7 @@ public final class Purity {
     private void requireUnchanging(Type type, String where) {
         if (Receivers.isChanging(type)) {
             throw new Unreadable(what + " uses the " + ClassFiles.simpleName(type) + " of " + where
-                    + ", and others see that it changes; make one where it is used");
+                    + ", which is shared and changes when it is used; create one locally");
         }
     }
 
@@ -208,8 +208,7 @@ public final class Purity {
         Class<?> of = type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : null;
         if (of == null || !receivers.isData(of)) {
             throw new Unreadable(what + " uses " + object + " of type " + ClassFiles.simpleName(type)
-                    + ", of which it is not known what code it runs; use the state and what was received, or write a method"
-                    + " instead");
+                    + ", which may run unknown code; use the state and what was received, or write a method instead");
         }
         receivers.classes(of).forEach(this::meets);
     }
@@ -226,7 +225,7 @@ public final class Purity {
             look(code, References.callOf((Handle) call.bsmArgs[1]));
         } else if (bootstrap.equals("java/lang/invoke/StringConcatFactory")) {
             for (Type part : Type.getArgumentTypes(call.desc)) {
-                requireClosed(part, "makes a text of");
+                requireClosed(part, "builds a string from");
             }
         } else if (bootstrap.equals("java/lang/runtime/ObjectMethods")) {
             for (Object argument : call.bsmArgs) {
@@ -237,15 +236,15 @@ public final class Purity {
                 }
             }
         } else if (!bootstrap.equals("java/lang/runtime/SwitchBootstraps")) {
-            throw new Unreadable(what + " has a construct that is compiled to a call of " + bootstrap.replace('/', '.')
-                    + ", of which nothing is known");
+            throw new Unreadable(what + " has a construct that compiles to a call of " + bootstrap.replace('/', '.')
+                    + ", which is not supported");
         }
     }
 
     private void requireClosed(Type type, String use) {
         if (!isClosed(type)) {
             throw new Unreadable(what + ": " + use + " an object of type " + ClassFiles.simpleName(type)
-                    + ", which may run any code; use numbers, truth values and texts");
+                    + ", which may run any code; use numbers, booleans and strings");
         }
     }
 
@@ -295,7 +294,7 @@ public final class Purity {
         }
         Unreadable unknown = new Unreadable(
                 what + " calls " + owner.getSimpleName() + "." + name
-                        + ", which is not known to change nothing; look at the state and at what was received only",
+                        + ", which may have side effects; read only the state and the received messages",
                 name);
         if (ClassFiles.isOfModel(owner)
                 && owner.isAnnotationPresent(FunctionalInterface.class)

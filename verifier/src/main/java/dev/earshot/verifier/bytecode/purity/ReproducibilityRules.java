@@ -65,8 +65,8 @@ final class ReproducibilityRules {
 
     static Unreadable changing(String what, String... tokens) {
         return new Unreadable(
-                what + " where a constant is computed: another run may give something else, and the proof is for one;"
-                        + " use literals, records, enums, or a parameter",
+                what + " is not supported in the initialiser of a constant, since the value might differ"
+                        + " between runs; use literals, records, enums, or a parameter",
                 tokens);
     }
 

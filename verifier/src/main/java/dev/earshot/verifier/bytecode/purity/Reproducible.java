@@ -210,7 +210,7 @@ public final class Reproducible {
             }
         } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
             if (!References.areOwn(instruction, code)) {
-                throw changing("== of boxes, texts or other objects that are not of a class of yours,", "==", "!=");
+                throw changing("== on boxed values, strings or other library objects", "==", "!=");
             }
         } else if (instruction instanceof LabelNode label) {
             ReproducibilityRules.requireUncaught(label, code);
@@ -359,7 +359,7 @@ public final class Reproducible {
         } else if (bootstrap.equals("java/lang/invoke/StringConcatFactory")) {
             for (Type part : Type.getArgumentTypes(instruction.desc)) {
                 if (part.getSort() >= Type.ARRAY && !part.equals(Type.getType(String.class))) {
-                    throw changing("the text of an object", "+");
+                    throw changing("converting an object to a string", "+");
                 }
             }
         } else if (bootstrap.equals("java/lang/runtime/ObjectMethods")) {

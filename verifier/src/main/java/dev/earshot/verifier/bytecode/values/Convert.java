@@ -23,7 +23,7 @@ public final class Convert {
                 }
                 Term term = Numbers.asBool(value);
                 if (term == null) {
-                    throw new Unreadable("bit arithmetic on a truth value; use &&, || and !");
+                    throw new Unreadable("bit arithmetic on a boolean is not supported; use &&, || and !");
                 }
                 yield Val.bool(term);
             }

@@ -67,9 +67,8 @@ public final class Gathering {
     }
 
     public static Unreadable used() {
-        return new Unreadable(
-                "a comparison, a division or another use of what a loop has gathered so far, which depends on the order of"
-                        + " messages and may have wrapped around; in the loop add to it only, or use count, exists,"
-                        + " forAll, min or maxBy of the mailbox");
+        return new Unreadable("a loop reads its running total, which depends on the order of messages and may have"
+                + " overflowed; only add to it inside the loop, or use count, exists, forAll, min or maxBy"
+                + " of the mailbox");
     }
 }

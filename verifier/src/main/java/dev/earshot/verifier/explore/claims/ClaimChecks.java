@@ -86,9 +86,8 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
     }
 
     private static ProtocolException doesNotRepeat(String claim) {
-        return new ProtocolException(
-                "claim \"" + claim + "\" is true and then false of the same state, so it says nothing of"
-                        + " it; let it depend on the states that it is given only");
+        return new ProtocolException("claim \"" + claim
+                + "\" gives different results for the same state; let it depend only on the states that it is given");
     }
 
     /** Rethrows a refinement request that the claim caught. */

@@ -121,8 +121,8 @@ final class Outputs<P extends RoundProcess<?, ?>> {
         boolean defined = run(round, coordinator, p, local);
         if (repeats && defined != run(round, coordinator, p, local)) {
             throw new ProtocolException(
-                    protocol.name() + ".output() throws and then does not in the same state, so runs"
-                            + " cannot be explored; keep all that it depends on in fields of the process");
+                    protocol.name() + ".output() throws only sometimes in the same state, so runs cannot be explored;"
+                            + " keep all that it depends on in fields of the process");
         }
         for (int k = 1; k < shifts.length; k++) {
             if (defined != run(round + shifts[k], coordinator, p, local)) {

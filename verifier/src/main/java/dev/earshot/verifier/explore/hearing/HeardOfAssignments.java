@@ -97,8 +97,7 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
         for (Assumption<P> condition : conditions) {
             if (isAboutAltered(condition) && !protocol.isAltered()) {
                 throw new ProtocolException("condition \"" + condition.name() + "\" at " + condition.where()
-                        + " asks which messages arrived as they were sent, and no assumption says how messages may be"
-                        + " altered: assume a predicate of ValueFaults");
+                        + " needs an assumption on how messages may be altered; assume a predicate of ValueFaults");
             }
         }
         if (plan.permutesNames()
@@ -420,7 +419,7 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
             if (named && !isSettled(condition)) {
                 throw new Refinement(
                         Refinement.What.NO_SYMMETRY,
-                        "it is not seen that assumption \"" + condition.name() + "\" treats processes alike");
+                        "assumption \"" + condition.name() + "\" may not treat all processes alike");
             }
         }
     }

@@ -52,7 +52,7 @@ public record Setup<P extends RoundProcess<?, ?>>(
                         all.stream().map(Claim::name), terminations.stream().map(GoodPhases::name)));
         List<Assumption<P>> assumed = assumptions(protocol, options);
         protocol.brokenConstraint(options.n()).ifPresent(broken -> {
-            throw new IllegalArgumentException(protocol.name() + " cannot run as asked: it demands " + broken);
+            throw new IllegalArgumentException(protocol.name() + " cannot run as asked: it requires " + broken);
         });
         return new Setup<>(
                 protocol,

@@ -177,9 +177,8 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
         @Override
         public void undefined() {
             moves = true;
-            unfinished =
-                    "in some run the code of a round throws before the goal is reached, and such a run reaches nothing;"
-                            + " explore it without conditions to see where";
+            unfinished = "in some run the code of a round throws before the goal is reached;"
+                    + " explore it without conditions to see where";
         }
     }
 
@@ -191,9 +190,8 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
             successors.mark = h == 0 ? 0 : 1 << h - 1;
             expander.expand(state, hearings.get(h).of(state), successors);
             if (!successors.moves) {
-                unfinished =
-                        "in some state before the goal no heard-of sets satisfy all that is to hold of every round, so that"
-                                + " runs end there";
+                unfinished = "in some state before the goal, no heard-of sets satisfy the conditions on every round,"
+                        + " so runs end there";
             }
         }
         if (!checks.hasOutput(state)) {

@@ -116,7 +116,7 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
     Induction run() {
         try {
             if (setup.protocol().isAltered()) {
-                throw new BeyondLimits("messages may be altered, and invariants are not tried from every state then;"
+                throw new BeyondLimits("invariants cannot be checked from every state if messages may be altered;"
                         + " explore the algorithm from its inputs");
             }
             hearing = new HeardOfAssignments<>(plan, setup.assumptions());
@@ -185,9 +185,8 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
     /** Why finding no violation means little: the check did not cover everything that a round can depend on. */
     private Optional<String> untried() {
         if (steps == 0 && states > 0) {
-            return Optional.of(
-                    "the assumptions allow no heard-of sets in any state of which the invariants are true, so that no"
-                            + " round was made");
+            return Optional.of("the assumptions allow no heard-of sets in any state that satisfies the invariants, so"
+                    + " no round was executed");
         }
         if (plan.doubt().isPresent()) {
             return Optional.of("nothing broken was found, but " + SearchSpace.DOUBTED
@@ -196,7 +195,7 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
         return plan.rounds().period() > 0 || isBounded() || clocks != null
                 ? escaped()
                 : Optional.of("nothing broken was found in rounds 1 to " + roundNumbers()
-                        + ", which says nothing of later ones: "
+                        + ", but later rounds were not checked: "
                         + plan.kept().why().get(Refinement.What.ROUND_NUMBER));
     }
 

@@ -42,8 +42,7 @@ final class RunsOfAnyOrder<P extends RoundProcess<?, ?>> {
             return new Refinement(Refinement.What.BALLOTS, "their order alone does not show \"" + claim + "\"");
         }
         return new Refinement(
-                Refinement.What.NO_SYMMETRY,
-                "with senders in some other order than that of their names \"" + claim + "\" is false");
+                Refinement.What.NO_SYMMETRY, "\"" + claim + "\" is false if senders are not ordered by name");
     }
 
     /**
@@ -96,6 +95,6 @@ final class RunsOfAnyOrder<P extends RoundProcess<?, ?>> {
         }
         return new Refinement(
                 Refinement.What.NO_SYMMETRY,
-                "only with senders in some other order than that of their names \"" + claim + "\" is reached so soon");
+                "\"" + claim + "\" is reached this early only if senders are not ordered by name");
     }
 }

@@ -71,10 +71,8 @@ public class Refinement extends RuntimeException {
         /** @throws ProtocolException if no run can name a coordinator of this number */
         public void requireSmall() {
             if (number < 0 || number > LARGEST_NUMBER && number > phase + 1L) {
-                throw BeyondLimits.error("rotating(" + number
-                        + "): coordinators are written into the runs that are found one"
-                        + " by one, from number 0 on, so that numbers are at least 0 and at most " + LARGEST_NUMBER
-                        + " or that of the next phase; give the coordinator a small number");
+                throw BeyondLimits.error("rotating(" + number + "): a coordinator's number must be between 0 and "
+                        + LARGEST_NUMBER + ", or at most that of the next phase; use a smaller number");
             }
         }
 

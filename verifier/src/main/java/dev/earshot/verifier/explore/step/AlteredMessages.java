@@ -70,9 +70,9 @@ final class AlteredMessages<P extends RoundProcess<?, ?>> {
     /** Any sent message could replace another, so a list that lacks it is incomplete. */
     private void requireListed(int round, int sent, int[] others) {
         if (sent != 0 && Arrays.stream(others).noneMatch(message -> message == sent)) {
-            throw new BeyondLimits("messages of " + name(round) + " may be altered into more than can be made of the"
-                    + " inputs, as " + StateFields.show(step.messageNumbered(sent))
-                    + " is sent and cannot; sample such algorithms");
+            throw new BeyondLimits("messages of " + name(round) + " cannot be enumerated: "
+                    + StateFields.show(step.messageNumbered(sent))
+                    + " is sent, but cannot be built from the inputs; use sample");
         }
     }
 

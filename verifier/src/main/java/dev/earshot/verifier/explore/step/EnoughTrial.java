@@ -260,8 +260,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(
                     where() + " threw " + Thrown.text(e) + " where " + slots.size() + " of "
                             + Integer.bitCount(senders())
-                            + " messages had come, so an instance would fail that asks then;"
-                            + " let it be defined of every part of what is sent",
+                            + " messages had arrived; enough() must accept any subset of the messages",
                     e);
         }
         chosen.checkAsked();

@@ -282,9 +282,9 @@ public final class GlobalView<P extends RoundProcess<?, ?>> implements Global<P>
 
     private int[] knownToBeAltered() {
         if (altered == null) {
-            throw BeyondLimits.error("safelyHeard() or safelyHeardCount() is asked where exploring does not know which"
-                    + " messages arrived altered; it knows that in the predicates of ValueFaults, if their numbers are the"
-                    + " same at all processes: say it with these, or sample the algorithm");
+            throw BeyondLimits.error(
+                    "explore supports safelyHeard() and safelyHeardCount() only through the predicates of"
+                            + " ValueFaults, with the same bounds at all processes; use those, or sample the algorithm");
         }
         return altered;
     }
@@ -292,9 +292,9 @@ public final class GlobalView<P extends RoundProcess<?, ?>> implements Global<P>
     private int[] known() {
         switch (hearing) {
             case NONE, LAZY ->
-                throw new IllegalStateException("the heard-of sets of the round are asked for where there are"
-                        + " none: heard() and heardCount() are for assumptions, good phases, and the earlier state of a"
-                        + " step");
+                throw new IllegalStateException(
+                        "the heard-of sets of the round are not available here;"
+                                + " use heard() and heardCount() only in assumptions, good phases, and the earlier state of a step");
             case NOT_KEPT -> throw asking(Refinement.What.HEARD, "a step claim asks who heard of whom");
             case KNOWN -> {
                 return heardOf;

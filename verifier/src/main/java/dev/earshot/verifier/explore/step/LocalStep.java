@@ -404,8 +404,9 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
 
     private ProtocolException doesNotRepeat(int round, String operation) {
         return new ProtocolException(protocol.name() + "." + protocol.roundName(round) + "." + operation
-                + " does one thing and then another in the same state and on the same messages, so its runs cannot be"
-                + " explored; keep all that it depends on in fields of the process, and let coins come from coin()");
+                + " is not deterministic: the same state and messages gave different results, so its runs"
+                + " cannot be explored; keep all that it depends on in fields of the process, and use"
+                + " coin() for randomness");
     }
 
     /**
@@ -599,10 +600,10 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
             Object message = messages.get(mailbox[from + q]);
             Object key = messageKeys.get(mailbox[from + q]);
             if (key != message && !key.equals(Content.key(message))) {
-                throw new ProtocolException(protocol.name() + "." + protocol.roundName(round)
-                        + ".update changed what it received, a "
-                        + message.getClass().getName()
-                        + " that others receive too, so its runs cannot be explored; copy what is to be changed");
+                throw new ProtocolException(
+                        protocol.name() + "." + protocol.roundName(round) + ".update changed what it received, a "
+                                + message.getClass().getName()
+                                + " that others receive too, so its runs cannot be explored; change a copy");
             }
         }
     }

@@ -81,7 +81,7 @@ public final class InitialStates {
         });
         if (!found[0]) {
             throw new BeyondLimits(
-                    "no inputs that were tried among " + plan.setup().n() + " are as given: "
+                    "no inputs that were tried with n=" + plan.setup().n() + " satisfy the preconditions: "
                             + protocol.spec().given().stream()
                                     .map(given -> '"' + given.name() + '"')
                                     .collect(Collectors.joining(", ")));

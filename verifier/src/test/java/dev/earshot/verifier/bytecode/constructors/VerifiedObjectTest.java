@@ -110,7 +110,7 @@ class VerifiedObjectTest {
         assertThat(report.refusals())
                 .singleElement()
                 .satisfies(refusal -> assertThat(refusal.text())
-                        .contains("field eager starts with another value in each process that is made; processes are"
-                                + " alike, so give what differs to init as the input"));
+                        .contains("field eager starts with a different value in each process;"
+                                + " pass what differs to init as the input"));
     }
 }

@@ -103,7 +103,8 @@ class CrossTest {
                         .filter(each -> !each.program().use().home().equals("unread"))
                         .flatMap(each -> each.refusals().stream()))
                 .as("a method that a round may call is not refused by name in a constant")
-                .noneMatch(refusal -> refusal.matches("\\w+[.]\\S+ where a constant is computed.*"));
+                .noneMatch(
+                        refusal -> refusal.matches("\\w+[.]\\S+ is not supported in the initialiser of a constant.*"));
     }
 
     @Tag("heavy")
