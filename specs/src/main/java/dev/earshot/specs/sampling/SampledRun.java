@@ -6,11 +6,13 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
@@ -193,7 +195,19 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
                 () -> exercise.round(index, run.now(), random, network));
     }
 
+    /** A lie holds null only if it repeats a message of the algorithm that does. */
+    private void refuseNull(HeardOfSets sets) {
+        for (HeardOfSets.Altered lie : sets.altered()) {
+            if (Content.holdsNull(lie.message())) {
+                throw CannotSample.since(protocol.name() + "." + protocol.roundName(run.round()) + " sends "
+                        + StateFields.show(lie.message())
+                        + ", but no message may contain null where messages can be altered; use an Optional");
+            }
+        }
+    }
+
     private void step(HeardOfSets sets) {
+        refuseNull(sets);
         rounds.add(sets);
         try {
             run.step(sets);

@@ -3,10 +3,16 @@ package dev.earshot.specs.lockstep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.HeardOfSets.Altered;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.itf.MalformedFileException;
@@ -164,6 +170,39 @@ class AlteredTest {
         assertThat(sample.failure()).isEmpty();
         assertThat(sample.terminations()).allMatch(it -> it.times() > 0);
         assertThat(sample.held()).containsOnlyKeys("agreement", "unanimity", "irrevocability");
+    }
+
+    static final class SendsNull extends DecidingProcess<Integer, Integer> {
+        record Vote(Integer value) {}
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Report());
+        }
+
+        final class Report extends Round<Vote> {
+            @Override
+            public void send(Outbox<Vote> out) {
+                out.broadcast(new Vote(id().index() == 0 ? null : 1));
+            }
+
+            @Override
+            public void update(Mailbox<Vote> in) {}
+        }
+    }
+
+    @Test
+    void sampling_says_that_a_message_must_not_contain_null_among_liars() {
+        Protocol<SendsNull> protocol =
+                Protocol.of(SendsNull::new, spec -> spec.assume(ValueFaults.atMostAltered(p -> 1)));
+
+        assertThatThrownBy(() -> Sampler.of(protocol, 3).runs(100).sample())
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageContaining("SendsNull.Report sends ")
+                .hasMessageEndingWith("no message may contain null where messages can be altered; use an Optional");
     }
 
     @Test
