@@ -55,6 +55,7 @@ final class Rehearsal {
                 new Folders());
         Shell.run(console, "list");
         Shell.run(console, "--help");
+        Shell.run(console, "--version");
         // loads the options of all commands
         Commands.line();
         // the second time loads what reads the cache
@@ -65,6 +66,7 @@ final class Rehearsal {
         new Refuting().run();
         Shell.run(console, "explore", "LastVoting", "--n", "4", "--claim", "agreement", "--claim", "irrevocability");
         Shell.run(console, "sample", "OneThirdRule", "--n", "3", "--rounds", "100");
+        Shell.run(console, "simulate", "OneThirdRule", "--n", "20");
         Shell.run(console, "run", "LastVoting", "--n", "3");
     }
 

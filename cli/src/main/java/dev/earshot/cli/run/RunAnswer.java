@@ -85,26 +85,33 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                     + " s after it was told to stop; check for an endless loop\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
-        return accounted(new Answer(
-                undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
-                text.toString(),
-                data(facts, Optional.empty()),
-                summary(0)));
+        return accounted(
+                facts,
+                new Answer(
+                        undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
+                        text.toString(),
+                        data(facts, Optional.empty()),
+                        summary(0)));
     }
 
     /** A client sees no states, and is asked only for results. */
-    private Answer accounted(Answer answer) {
+    private Answer accounted(Optional<RunFacts> facts, Answer answer) {
         return tally.unwatched().isPresent()
                 ? answer
-                : account(protocol, tally.looked(), tally.first().flatMap(Decisions::record))
+                : account(protocol, tally.looked(), tally.first().flatMap(Decisions::record), facts)
                         .unrefuted(answer);
     }
 
-    /** The account of monitored runs, with the terminations that the first one exercised. */
-    static ObservedRunVerdicts account(Protocol<?> protocol, Looked looked, Optional<RunRecord> first) {
+    /**
+     * The account of monitored runs, with the terminations that the first one exercised.
+     *
+     * @param known the facts of the first run, if they have been computed
+     */
+    static ObservedRunVerdicts account(
+            Protocol<?> protocol, Looked looked, Optional<RunRecord> first, Optional<RunFacts> known) {
         ObservedRunVerdicts account = new ObservedRunVerdicts(protocol, looked.held());
         first.filter(record -> !protocol.spec().terminations().isEmpty()).stream()
-                .flatMap(record -> RunFacts.of(protocol, record).goodPhases().stream())
+                .flatMap(record -> known.orElseGet(() -> RunFacts.of(protocol, record)).goodPhases().stream())
                 .filter(phases -> phases.good().isPresent())
                 .forEach(phases -> account.exercised(phases.name()));
         return account;

@@ -63,7 +63,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         return RunAnswer.account(
                         all.protocol(),
                         all.looked(),
-                        Optional.of(all.first().episode().record()))
+                        Optional.of(all.first().episode().record()),
+                        facts)
                 .unrefuted(new Answer(
                         undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
                         text.toString(),

@@ -154,7 +154,9 @@ start() {
     set -- -XX:SharedArchiveFile="$archive" -Xshare:auto '-Xlog:cds*=off' "$@"
     # moving the archive to a random address takes half of the JVM's start; these commands serve nobody, and do without
     case $command in
-      verify | explore | thresholds) set -- -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "$@" ;;
+      verify | explore | thresholds | simulate | sample | list | -h | --help | -V | --version)
+        set -- -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "$@"
+        ;;
     esac
   fi
   if [ -n "$pages" ] && has_huge_pages_on_request; then
