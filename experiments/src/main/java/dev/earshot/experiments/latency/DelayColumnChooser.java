@@ -138,8 +138,12 @@ final class DelayColumnChooser {
      * Between blanks any title looks like a header, so there a name does not outweigh the spread that counts have.
      */
     Optional<Integer> bins(int column) {
+        if (isTitledHistogram(column)) {
+            return Optional.of(0);
+        }
         var values = Arrays.stream(columns.values(column)).summaryStatistics();
-        boolean mayBeTitle = columns.table().separator() == CellSeparator.BLANKS;
+        boolean mayBeTitle = columns.table().separator() == CellSeparator.BLANKS
+                && !(isDelay(column) && hasUnit(column) && !columns.name(0).equals("#"));
         boolean isVouchedFor = (isDelay(column) || hasUnit(column))
                 && !(mayBeTitle && values.getMax() >= COUNT_SPREAD * values.getMin());
         if (isVouchedFor || columns.body().size() <= 2 || hasFractions(column) || hasUnitsInCells(column)) {
@@ -149,6 +153,20 @@ final class DelayColumnChooser {
                 .filter(other -> other < column && rises(other) && !isUnixTime(other) && !namesClock(other))
                 .filter(other -> columns.name(other).equals("#") ? mayBeTitle : !isBookkeeping(other))
                 .findFirst();
+    }
+
+    /** A comment stands above the rows, and it calls them a histogram, or the first column is no numbering of the rows. */
+    private boolean isTitledHistogram(int column) {
+        return column > 0
+                && columns.name(0).equals("#")
+                && columns.table().separator() == CellSeparator.BLANKS
+                && columns.numeric().contains(0)
+                && columns.body().size() > 2
+                && rises(0)
+                && !isUnixTime(0)
+                && !hasUnitsInCells(column)
+                && (LabelMatcher.words(columns.name(column)).contains("histogram")
+                        || (columns.values(0)[0] > 1 && !hasFractions(column)));
     }
 
     /** Shares or counts of any name, beside delays that are in order as the bins of a histogram are. */

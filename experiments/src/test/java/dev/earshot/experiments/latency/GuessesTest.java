@@ -51,6 +51,9 @@ class GuessesTest {
             7¶9¶8¶¶24¶8                                       :: d:5: '24' looks like the total
             `# Histogram¶00 0¶01 412¶02 9120¶03 31`           :: 'column 1, weights 2'
             `# latencies¶1 3¶2 412¶3 9120¶4 31`               :: 'column 1, weights 2'
+            `# Latency¶3 41¶4 912¶5 331¶6 24`                 :: 'column 1, weights 2'
+            `# Histogram (us)¶3 41¶4 912¶5 331¶6 24`          :: 'column 1, weights 2'
+            `# Histogram¶3 0.05¶4 0.60¶5 0.25¶6 0.10`         :: 'column 1, weights 2'
             Test results¶10 70¶20 95¶30 25¶40 12              :: 'column 1, weights 2'
             level,hits¶1,70¶2,95¶3,25¶4,12                    :: 'column 1, weights 2'
             1ms,70¶2ms,25¶4ms,5                               :: 'weights 2'
@@ -94,6 +97,7 @@ class GuessesTest {
             Second run, every 5 s¶rtt¶7¶9                     :: ms :: 7 9
             Probes in second rack¶rtt¶7¶9                     :: ms :: 7 9
             `# rtt¶1 7¶2 9¶3 8`                               :: ms :: 7 8 9
+            request latency_ms¶1 2¶2 3¶3 250¶4 2              :: ms :: 2 3 250
             seq,value¶1,7¶2,9¶3,8                             :: ms :: 7 8 9
             `# Histogram¶00 0¶01 412¶02 912¶03 0`             :: ms, column 1, weights 2 :: 1 2
             7¶9¶8¶24                                          :: ms, column 1 :: 7 8 9 24
