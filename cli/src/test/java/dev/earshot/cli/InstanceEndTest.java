@@ -147,6 +147,22 @@ class InstanceEndTest {
         assertThat(cell.at("/instance_latency_ns/undecided").asInt()).isZero();
     }
 
+    /** The timeout is below the round trip, and the run is stopped while p2 still waits. */
+    @Tag("heavy")
+    @Test
+    void the_help_of_an_instance_counts_in_real_time_although_a_follower_never_finishes() throws Exception {
+        JsonNode cell = GrowingLimit.until(
+                it -> it.get("decided").asInt() == 1,
+                millis -> new Study(folder.resolve("" + millis), lastVoting().keys())
+                        .with("n=3", "partition=p0 p1 | p2@0s..1h", "delay=30ms", "timeout=40ms", "end=majority")
+                        .with("engine=akka", "limit=" + 100 * millis + "ms")
+                        .cells()
+                        .get(0));
+
+        assertThat(cell.at("/origins/fell_back").asInt()).isEqualTo(1);
+        assertThat(cell.get("watched").asInt()).isEqualTo(1);
+    }
+
     /** Without the rule quiet, a process that has decided closes further rounds at once. */
     @Test
     void the_rounds_of_plain_runs_are_those_until_the_result_that_ends_the_instance() throws IOException {

@@ -196,8 +196,7 @@ class ToldResultsTest {
         String shards = RELEASE.resolve("shards/simulate").toString();
 
         assertThat(Ran.in(folder, "merge", shards).out())
-                .contains(", since the release that made 5 runs did not count the results that came from another"
-                        + " process\n")
+                .contains(", since 5 runs did not count the results that came from another" + " process\n")
                 .doesNotContain("never computed")
                 .endsWith(" uncounted=5\n");
         assertThat(json(Ran.in(folder, "merge", shards, "--format", "json"))
@@ -214,7 +213,7 @@ class ToldResultsTest {
 
         Ran merged = Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e");
 
-        assertThat(merged.out()).contains("  told: unknown, since the release that made ", " uncounted=");
+        assertThat(merged.out()).contains("  told: unknown, since ", " uncounted=");
         assertThat(folder.resolve("e/report.html")).content().contains("told: unknown", "<td>unknown</td>");
 
         Ran repeated = Ran.in(folder, "experiment", file, "--set", "repetitions=2", "--out", "e");

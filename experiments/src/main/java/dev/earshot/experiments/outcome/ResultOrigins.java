@@ -1,6 +1,9 @@
 package dev.earshot.experiments.outcome;
 
 import dev.earshot.runtime.akka.Decisions;
+import dev.earshot.runtime.core.End;
+import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.monitor.UnfinishedRun;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.specs.Pid;
@@ -16,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param computedBy the processes that computed at least one
  * @param toldTo the processes that were told at least one
  * @param fellBack how many of the instances fell back to timed rounds, at some process
- * @param uncountedRuns how many runs are missing from these figures, because the release that stored them kept none
+ * @param uncountedRuns how many runs are missing from these figures, because the release that stored them kept none, or an
+ *     instance left no record
  */
 @NullMarked
 public record ResultOrigins(
@@ -24,7 +28,7 @@ public record ResultOrigins(
     /** Of no results. */
     public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0);
 
-    /** Of one stored run that does not say where its results came from. */
+    /** Of one run that does not say where its results came from. */
     public static final ResultOrigins UNCOUNTED_RUN = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 1);
 
     /** Those of a simulated instance so far. */
@@ -45,6 +49,20 @@ public record ResultOrigins(
         for (Pid p : PidSet.all(decisions.outcomes().size()).minus(ofUnknownOrigin(decisions))) {
             if (decisions.of(p).value().isPresent()) {
                 origins = hasComputed(decisions, p) ? origins.withComputed(p) : origins.withTold(p);
+            }
+        }
+        return origins;
+    }
+
+    /** Those of an instance in real time that was under way when its group stopped. */
+    public static ResultOrigins of(UnfinishedRun run) {
+        ResultOrigins origins = run.hasFallenBack() ? NONE.withFallback() : NONE;
+        for (Pid p : PidSet.all(run.record().n())) {
+            RunRecord.OfProcess process = run.record().processes().get(p.index());
+            if (process.output().isPresent()) {
+                origins = origins.withComputed(p);
+            } else if (process.end().equals(Optional.of(End.LEARNED))) {
+                origins = origins.withTold(p);
             }
         }
         return origins;

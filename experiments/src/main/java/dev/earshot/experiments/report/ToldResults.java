@@ -32,7 +32,7 @@ public final class ToldResults {
         long told = origins.told();
         if (!origins.isComplete()) {
             long runs = origins.uncountedRuns();
-            return Optional.of("told: " + (told == 0 ? UNKNOWN : "at least " + told) + ", since the release that made "
+            return Optional.of("told: " + (told == 0 ? UNKNOWN : "at least " + told) + ", since "
                     + runs + (runs == 1 ? " run" : " runs") + " did not count the results that came from another"
                     + " process");
         }

@@ -18,6 +18,7 @@ import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.monitor.UnfinishedRun;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import java.util.ArrayList;
@@ -82,6 +83,9 @@ final class RealRun {
     private final Map<Due, Long> earlyEnds = new ConcurrentHashMap<>();
 
     private final List<Due> open = new ArrayList<>();
+    /** The open instances whose records are in the totals. */
+    private final Set<Due> countedOpen = new HashSet<>();
+
     private final Faults faults;
     private final long coins;
     private final Parameters.Drawn drawn;
@@ -205,6 +209,9 @@ final class RealRun {
         List<Due> trailing = open.stream().filter(earlyEnds::containsKey).toList();
         trailing.forEach(
                 due -> totals.decided(due.number(), due.at(), Double.NaN, earlyEnds.get(due), Double.NaN, change));
+        if (!countedOpen.containsAll(trailing)) {
+            totals.results(ResultOrigins.UNCOUNTED_RUN);
+        }
         open.removeAll(new HashSet<>(trailing));
     }
 
@@ -322,6 +329,10 @@ final class RealRun {
     /** What ended after the limit, or was stopped, stays open. */
     private void close(Finished end) {
         Throwable thrown = cause(end.thrown());
+        if (thrown instanceof UnfinishedRun unfinished) {
+            countedOpen.add(end.due());
+            count(ResultOrigins.of(unfinished), unfinished.record());
+        }
         if (thrown instanceof CancellationException) {
             return;
         }
@@ -330,6 +341,8 @@ final class RealRun {
         if (thrown == null
                 && undefined.isEmpty()
                 && end.at() >= parameters.limit().toNanos()) {
+            countedOpen.add(end.due());
+            count(ResultOrigins.of(end.decisions()), recorded.orElseThrow());
             return;
         }
         open.remove(end.due());
@@ -355,7 +368,11 @@ final class RealRun {
         } else {
             totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
         }
-        totals.results(ResultOrigins.of(end.decisions()));
+        count(ResultOrigins.of(end.decisions()), record);
+    }
+
+    private void count(ResultOrigins origins, RunRecord record) {
+        totals.results(origins);
         totals.looked(RoundCounts.of(record), RunFacts.of(parameters.protocol(), record));
     }
 }

@@ -43,8 +43,8 @@ class ResultOriginsTest {
         assertThat(told.onlyTold()).containsExactly(P1, P2);
         assertThat(told.plus(ResultOrigins.NONE.withComputed(P1)).onlyTold()).containsExactly(P2);
         assertThat(RuntimeHelp.lines(told.plus(ResultOrigins.UNCOUNTED_RUN)))
-                .containsExactly("told: at least 2, since the release that made 1 run did not count the results that"
-                        + " came from another process");
+                .containsExactly(
+                        "told: at least 2, since 1 run did not count the results that" + " came from another process");
     }
 
     @Test

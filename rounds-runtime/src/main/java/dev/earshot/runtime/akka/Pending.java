@@ -217,9 +217,7 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
         if (group.isStopped() && !results.hasFailure()) {
             String message = "the group was stopped while instance " + number + " was under way";
             return Optional.of(
-                    recorder == null
-                            ? new CancellationException(message)
-                            : new UnfinishedRun(message, recorder.record()));
+                    recorder == null ? new CancellationException(message) : new UnfinishedRun(message, recorder));
         }
         return results.isEmpty() ? Optional.of(new NobodyLeftException(number)) : Optional.empty();
     }

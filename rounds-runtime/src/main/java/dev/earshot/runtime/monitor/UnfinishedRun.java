@@ -15,11 +15,18 @@ public final class UnfinishedRun extends CancellationException {
     private static final long serialVersionUID = 1L;
 
     private final transient RunRecord record;
+    private final boolean hasFallenBack;
 
     /** With what the processes had done by then. */
-    public UnfinishedRun(String message, RunRecord record) {
+    public UnfinishedRun(String message, Recorder<?> recorder) {
         super(message);
-        this.record = record;
+        this.record = recorder.record();
+        this.hasFallenBack = recorder.hasFallenBack();
+    }
+
+    /** Whether some process had fallen back to timed rounds. */
+    public boolean hasFallenBack() {
+        return hasFallenBack;
     }
 
     /** What the processes had done. */
