@@ -4,6 +4,7 @@ import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.QuantityNormaliser;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param lasting how long the longest random fault lasts, in nanoseconds; infinite if it may last for the rest of a run
  * @param burst how many messages of a link the longest kind of burst loses, on average
  * @param openLoop whether instances arrive whatever becomes of the earlier ones
+ * @param changeOfDelays when the network changes to other delays, if that time is random
  */
 @NullMarked
 public record StallCauses(
@@ -33,7 +35,11 @@ public record StallCauses(
         boolean byJitter,
         double lasting,
         double burst,
-        boolean openLoop) {
+        boolean openLoop,
+        Optional<TimeRange> changeOfDelays) {
+    /** A time that is drawn uniformly between these, in nanoseconds. */
+    public record TimeRange(long earliest, long latest) {}
+
     private static final Pattern TIME = Pattern.compile("(?<![\\w.])[0-9]*\\.?[0-9]+(ns|us|ms|s|m)\\b");
     private static final Pattern LONG_TAIL = Pattern.compile("log-normal|pareto|measured|trace|sigma|class:");
     private static final Pattern RANDOM = Pattern.compile("random\\([^)]*\\)");
@@ -65,7 +71,28 @@ public record StallCauses(
                         .mapToDouble(loss -> QuantityNormaliser.parse(loss.group(), StallCauses::burstLength))
                         .max()
                         .orElse(0),
-                values.apply(Key.LOAD).contains("rate"));
+                values.apply(Key.LOAD).contains("rate"),
+                changesAtRandom && !values.apply(Key.LATER_DELAY).equals(Key.LATER_DELAY.byDefault())
+                        ? Optional.of(QuantityNormaliser.parse(values.apply(Key.CHANGE_AT), StallCauses::range))
+                        : Optional.empty());
+    }
+
+    private static TimeRange range(String uniform) {
+        List<Long> times = TIME.matcher(uniform)
+                .results()
+                .map(time -> NamedValues.span(time.group()).toNanos())
+                .toList();
+        // a lower end of 0 needs no unit
+        return new TimeRange(times.size() < 2 ? 0 : times.get(0), times.isEmpty() ? 0 : times.get(times.size() - 1));
+    }
+
+    /** The probability that a random change to other delays comes within a run of this length. */
+    public double chanceOfOtherDelays(double nanos) {
+        return changeOfDelays
+                .filter(range -> nanos > range.earliest())
+                .map(range ->
+                        Math.min(1, (nanos - (double) range.earliest()) / (double) (range.latest() - range.earliest())))
+                .orElse(0.0);
     }
 
     private static long longestRandom(String faults) {

@@ -14,8 +14,10 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** The runs of one setting in one folder, to be compared with those in another one. */
 public final class ComparedRuns {
@@ -38,6 +40,8 @@ public final class ComparedRuns {
     final Set<Long> shared;
 
     private final Optional<PooledLatencies> pool;
+    private final boolean mayStall;
+    private final long watched;
     private final boolean lacksHistograms;
     private final ResultOrigins origins;
     private final Set<List<String>> settings;
@@ -48,6 +52,7 @@ public final class ComparedRuns {
         private final DoubleStream.Builder withinRuns = DoubleStream.builder();
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
+        private long watched;
         private ResultOrigins origins = ResultOrigins.NONE;
         boolean onlyPooled;
         final PooledRuns instances = new PooledRuns();
@@ -67,6 +72,7 @@ public final class ComparedRuns {
             medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
             outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
                     + run.measured().get(Metric.THROUGHPUT));
+            watched += (long) run.measured().get(Metric.WATCHED);
             refuted += run.measured().get(Metric.BROKEN) > 0 ? 1 : 0;
         }
 
@@ -89,16 +95,27 @@ public final class ComparedRuns {
         this.stalls = runs.stalls;
         this.onlyPooled = runs.onlyPooled;
         this.pool = runs.instances.pool();
+        this.mayStall = runs.instances.mayStall();
+        this.watched = runs.watched;
         this.lacksHistograms = runs.instances.lacksHistograms();
     }
 
-    /** Whether these are the other's runs, and no timeout that has yet to expire could tell them apart. */
+    /**
+     * Whether these are the other's runs, and no timeout that has yet to expire could tell them apart. Where a fault may
+     * still come, any key could decide what it costs.
+     */
     boolean repeats(ComparedRuns other) {
         return outcomes.equals(other.outcomes)
                 && stalls.equals(other.stalls)
+                && (!mayStall || hasSettingsOf(other))
                 && (pool.isEmpty()
                         || other.pool.isEmpty()
                         || pool.get().all().text().equals(other.pool.get().all().text()));
+    }
+
+    private boolean hasSettingsOf(ComparedRuns other) {
+        return Stream.of(Key.values())
+                .allMatch(key -> key == Key.MONITOR || values(key).equals(other.values(key)));
     }
 
     /** The latencies of all instances; empty if there are none, or histograms are lacking. */
@@ -131,6 +148,13 @@ public final class ComparedRuns {
     /** Whether they include the {@link ColdStart} of a learning timeout. */
     public boolean startCold() {
         return settings.stream().anyMatch(texts -> ColdStart.isMeasured(key -> texts.get(key.ordinal())));
+    }
+
+    /** How many instances were monitored; empty if all were to be. */
+    public OptionalLong monitoredOnly() {
+        return values(Key.MONITOR).equals(List.of(Key.MONITOR.byDefault()))
+                ? OptionalLong.empty()
+                : OptionalLong.of(watched);
     }
 
     /** Where their results came from. */

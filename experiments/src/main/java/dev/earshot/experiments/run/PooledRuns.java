@@ -29,6 +29,11 @@ public final class PooledRuns {
 
     private double costsToRuns;
 
+    /** How many of the runs are expected to have met a change to other delays. */
+    private double changesOfDelay;
+    /** What such a change could cost the runs, if their instances never decided after it. */
+    private double costsOfChanges;
+
     /** Of no runs. */
     public PooledRuns() {}
 
@@ -50,6 +55,11 @@ public final class PooledRuns {
         costsToRuns += measured.histogram().isPresent()
                 ? stalls.costToOneRun(timeout, measured.histogram().get(), measured.get(Metric.MEASURED))
                 : stalls.costToOneInstance(timeout);
+        double chance = stalls.chanceOfOtherDelays(measured.get(Metric.MEASURED));
+        if (chance > 0) {
+            changesOfDelay += chance;
+            costsOfChanges += chance * (double) limit;
+        }
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
@@ -77,6 +87,11 @@ public final class PooledRuns {
         parts.add(new PooledLatencies.RunLatencies(run.seed(), one.latencies()));
     }
 
+    /** Whether a round of these settings can wait out its timeout by chance. */
+    public boolean mayStall() {
+        return mayStall;
+    }
+
     /** Whether some run kept only the median of its instances. */
     public boolean lacksHistograms() {
         return lacksHistograms;
@@ -93,8 +108,18 @@ public final class PooledRuns {
      */
     Optional<PooledLatencies> pool(int layout) {
         boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
-        double stall = !byChance || layout < 3 ? 0 : (layout == 3 ? costsToInstances : costsToRuns) / parts.size();
+        double stall = !byChance || layout < 3
+                ? 0
+                : layout == 3 ? costsToInstances / parts.size() : Math.max(costsToRuns / parts.size(), ofRareChange());
         return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
+    }
+
+    /**
+     * No timeout bounds what other delays cost: one below their round trip may never decide. So until enough runs have
+     * met the change to show its cost, it counts as the limit.
+     */
+    private double ofRareChange() {
+        return changesOfDelay >= PooledLatencies.FEW ? 0 : costsOfChanges / Math.max(1, changesOfDelay);
     }
 
     /** All decisions over all the time, per second. */

@@ -56,6 +56,28 @@ class LastingFaultsTest {
         assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
     }
 
+    @Test
+    void equal_runs_do_not_clear_a_policy_that_would_meet_a_crash_otherwise() throws InterruptedException {
+        String crashes = "crash: random(every 1000s, lasting 10s)";
+        Path fixed = study(crashes, "20ms", 20);
+
+        assertThat(compare(fixed, study(crashes, "backoff(20ms, 10, 2s)", 20)).undecided(TOLERANCE))
+                .hasSize(1);
+        assertThat(compare(fixed, fixed).undecided(TOLERANCE)).isEmpty();
+    }
+
+    /** After the change, a round trip takes 30 ms. None of these runs meets it. */
+    @Tag("medium")
+    @Test
+    void a_short_timeout_is_not_cleared_before_runs_have_met_the_later_delays() throws InterruptedException {
+        String change = "delay: 1ms; change-at: uniform(0ms, 100s); later-delay: 15ms";
+
+        Comparison comparison = compare(study(change, "40ms", 400), study(change, "5ms", 400));
+
+        assertThat(comparison.regressions(TOLERANCE)).isEmpty();
+        assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
+    }
+
     /** The truth is what all runs of a population say, and each comparison has a random sample of them. */
     @Tag("heavy")
     @ParameterizedTest
