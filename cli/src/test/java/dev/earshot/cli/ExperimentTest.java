@@ -105,8 +105,8 @@ class ExperimentTest {
 
         assertThat(none.exit()).isEqualTo(2);
         assertThat(none.out())
-                .contains("  undecided: 8 of 16 instances before the limit, in 1 setting more than the 0 % that"
-                        + " --undecided allows\n")
+                .contains("  undecided: 8 of 16 instances reached the limit; --undecided allows 0 %, which is"
+                        + " exceeded in 1 setting\n")
                 .endsWith("RESULT runs=16 settings=2 instances=16 decided=8 undecided=8 refuted=0\n");
         assertThat(some.exit()).isEqualTo(2);
         assertThat(all.exit()).isZero();

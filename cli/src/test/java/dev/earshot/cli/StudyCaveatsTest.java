@@ -91,6 +91,23 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_comparison_and_a_search_state_the_monitored_share() {
+        lastVoting().run("--out", "all");
+        Study few = lastVoting().with("monitor=0.0001%");
+        few.run("--out", "few");
+
+        assertThat(compared("all", "few", "monitor")).contains("where few sets monitor, claims were checked in only 0");
+        assertThat(few.run("tune", "--over", "timeout=20ms..40ms").out()).contains("  monitored: 0 of ");
+    }
+
+    @Test
+    void counts_and_times_share_no_axis() throws IOException {
+        lastVoting().with("instances=5", "warm-up=2,30ms").run("--out", "e");
+
+        assertThat(stored("e/plots/latency-mean.csv")).contains("line,warm-up,ms", ",30ms,");
+    }
+
+    @Test
     void a_key_that_only_one_study_has_is_named_as_the_difference() {
         lastVoting().run("--out", "e");
 

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -249,7 +250,9 @@ final class CompareCommand extends Question {
     }
 
     private static Stream<String> help(String side, ResultOrigins origins, boolean wins) {
-        return (wins ? RuntimeHelp.warning("the " + side, origins) : RuntimeHelp.sentence("the " + side, origins))
+        return RuntimeHelp.warning("the " + side, origins)
+                .filter(any -> wins)
+                .or(() -> RuntimeHelp.sentence("the " + side, origins))
                 .stream();
     }
 
@@ -289,6 +292,8 @@ final class CompareCommand extends Question {
         if (all.stream().anyMatch(one -> one.second().lacksHistograms())) {
             notes.add("the runs of " + second + " " + LatencyText.NO_HISTOGRAMS);
         }
+        monitoring(first, all, Compared::first).ifPresent(notes::add);
+        monitoring(second, all, Compared::second).ifPresent(notes::add);
         if (all.stream().anyMatch(one -> one.first().startCold() || one.second().startCold())) {
             notes.add(ColdStart.NOTE);
         }
@@ -308,6 +313,14 @@ final class CompareCommand extends Question {
                     + " leave it out of the first");
         }
         return notes;
+    }
+
+    private static Optional<String> monitoring(Path folder, List<Compared> all, Function<Compared, ComparedRuns> side) {
+        return all.stream()
+                .flatMap(one -> side.apply(one).monitoredOnly().stream().boxed())
+                .reduce(Long::sum)
+                .map(watched -> "where " + folder + " sets monitor, claims were checked in only " + watched
+                        + " of its instances");
     }
 
     private static String figure(ComparedRuns sample, Criterion criterion) {

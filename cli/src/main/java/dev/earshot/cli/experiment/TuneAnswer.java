@@ -63,6 +63,7 @@ final class TuneAnswer {
         text.append('\n').append(table(result));
         verdict(result).forEach(line -> text.append("  ").append(line).append('\n'));
         help(result).forEach(line -> text.append("  ").append(line).append('\n'));
+        summary.monitoring().ifPresent(line -> text.append("  ").append(line).append('\n'));
         if (summary.broken().isPresent()) {
             outcome = OverallOutcome.REFUTED;
             return;

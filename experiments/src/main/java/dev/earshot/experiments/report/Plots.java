@@ -65,7 +65,14 @@ final class Plots {
         this.x = experiment.x();
         this.lacksHistograms = summary.lacksHistograms();
         this.xs = experiment.axes().get(x);
-        this.numeric = xs.stream().allMatch(text -> number(text).isPresent());
+        // a warm-up is a number of instances or a time, and the two share no scale
+        this.numeric = xs.stream().allMatch(text -> number(text).isPresent())
+                && xs.stream()
+                                .filter(text -> !text.equals("0"))
+                                .map(Plots::isTime)
+                                .distinct()
+                                .count()
+                        <= 1;
         List<Key> others = experiment.varied().stream().filter(key -> key != x).toList();
         int split = 0;
         while (lines(others.subList(split, others.size())) > Plot.MOST_SERIES) {
@@ -242,7 +249,7 @@ final class Plots {
     }
 
     private Plot plot(String title, Quantity quantity) {
-        boolean time = numeric && xs.stream().anyMatch(text -> text.matches(".*[sm]"));
+        boolean time = numeric && xs.stream().anyMatch(Plots::isTime);
         Plot plot = new Plot(title, x.word() + (time ? " in ms" : ""), quantity.column).namingY(quantity.axis);
         if (x == Key.N) {
             plot.namingX("number of processes, n");
@@ -255,6 +262,10 @@ final class Plots {
                 .sorted()
                 .toArray();
         return values[0] > 0 && values[values.length - 1] / values[0] >= 10 ? plot.logarithmicX() : plot;
+    }
+
+    private static boolean isTime(String text) {
+        return text.matches(".*[smh]");
     }
 
     /** The ratio of the largest figure to the smallest. */

@@ -40,6 +40,7 @@ public final class RuntimeHelp {
     /** The warning that a setting which came out best had help. */
     public static Optional<String> warning(String winner, ResultOrigins origins) {
         return sentence(winner, origins)
+                .filter(any -> origins.fellBack() + origins.told() > 0)
                 .map(help -> "warning: " + help + "; to measure it without help, use --set rules=plain");
     }
 
@@ -53,7 +54,8 @@ public final class RuntimeHelp {
             kinds.add(origins.told() + " of " + (origins.told() + origins.computed()) + " results were told");
         }
         return kinds.isEmpty()
-                ? Optional.empty()
+                ? Optional.of(subject + " may have had help from the runtime, which its runs did not count")
+                        .filter(any -> !origins.isComplete())
                 : Optional.of(subject + " had help from the runtime: " + String.join(", and ", kinds));
     }
 
