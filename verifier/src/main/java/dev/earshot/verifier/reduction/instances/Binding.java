@@ -1,11 +1,14 @@
 package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.schemes.NamedBinder;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,13 @@ final class Binding {
             }
         }
         return -1;
+    }
+
+    /** The term with those of this binding in place of its variables, all of which must have one. */
+    Term ground(Term term) {
+        Map<Var, Term> values = new HashMap<>();
+        term.free().forEach(variable -> values.put(variable, Objects.requireNonNull(of(variable))));
+        return Rewriting.substitute(term, values);
     }
 
     /** The terms, once all are there. */

@@ -32,6 +32,9 @@ final class Costs {
     /** What a value for a variable adds, which is no process. */
     static final int VALUE = 2;
 
+    /** What a number adds as a key of a collection, if no reason reads a collection at it. */
+    static final int UNREAD_KEY = 6;
+
     /** What that value adds instead if the formula counts it, as the meaning of "most often" does. */
     static final int TALLY = 4;
 

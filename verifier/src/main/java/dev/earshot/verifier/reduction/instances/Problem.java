@@ -1,6 +1,7 @@
 package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -35,6 +36,7 @@ final class Problem {
     final Schemes schemes;
     final Definitions definitions;
     final ArgumentRoles roles;
+    final LoopCounters counters;
 
     /** With their binders; the negated goal is the last. */
     final List<Labelled> premises;
@@ -55,6 +57,7 @@ final class Problem {
     private final Map<Function, Boolean> fixed = new HashMap<>();
     private final Set<Function> constrained = new HashSet<>();
     private final Map<Term, Integer> intricacies = new HashMap<>();
+    private final Map<List<Object>, List<Term>> lowerBounds = new HashMap<>();
     private final Set<Function> ofGoal = new HashSet<>();
     private @Nullable ValueKinds kinds;
 
@@ -66,6 +69,7 @@ final class Problem {
         List<Term> formulas = premises.stream().map(Labelled::formula).toList();
         definitions = new Definitions(formulas.subList(0, formulas.size() - 1), names);
         roles = new ArgumentRoles(plain.functions(), names, definitions);
+        counters = new LoopCounters(names);
         for (int i = 0; i < formulas.size(); i++) {
             Term named = given.get(i).formula();
             if (i == formulas.size() - 1) {
@@ -76,6 +80,8 @@ final class Problem {
             } else if (definitions.isDefining(formulas.get(i))) {
                 collect(named, central, any -> true);
             } else if (isOfStart(formulas.get(i)) && !isOfStart(plain.goal().formula())) {
+                remote.add(named);
+            } else if (kinds().hasKeys() && boundsDefinedField(formulas.get(i))) {
                 remote.add(named);
             } else {
                 roots.add(named);
@@ -96,6 +102,16 @@ final class Problem {
         }
     }
 
+    /** Whether the premise only compares a field that an equation defines with a constant. */
+    private boolean boundsDefinedField(Term premise) {
+        return Terms.not(premise) instanceof Bind denied
+                && denied.body() instanceof Apply test
+                && (test.is(Operator.LT) || test.is(Operator.LE))
+                && test.arguments().stream().anyMatch(side -> side.free().isEmpty())
+                && test.arguments().stream()
+                        .anyMatch(side -> side instanceof Apply field && definitions.hasEquation(field.symbol()));
+    }
+
     private static boolean isOfStart(Term formula) {
         return Rewriting.functions(formula).stream().anyMatch(it -> it.role() == Role.INITIAL);
     }
@@ -113,6 +129,36 @@ final class Problem {
                         .filter(side -> side.isInside() && !isFixed(side.count()))
                         .count()
                 > 1;
+    }
+
+    /**
+     * The terms of the state from which on the body may hold of this variable. If it holds of some index, it holds of a
+     * least one, which is often where a list ends. There are none if the variable has to be in a set.
+     */
+    List<Term> lowerBounds(NamedBinder some, int index) {
+        return lowerBounds.computeIfAbsent(List.of(some.name(), index), any -> {
+            Set<Term> bounds = new LinkedHashSet<>();
+            collectBounds(some.body(), true, some.variables().get(index), bounds);
+            return bounds.stream().anyMatch(it -> it.sort() == Sort.BOOL)
+                    ? List.of()
+                    : bounds.stream().filter(it -> !it.free().isEmpty()).toList();
+        });
+    }
+
+    /** Collects the bounds, and the tests of membership. */
+    private static void collectBounds(Term formula, boolean holds, Var variable, Set<Term> into) {
+        if (!(formula instanceof Apply apply) || !formula.free().contains(variable)) {
+            return;
+        }
+        if (apply.is(Operator.NOT) || apply.is(Operator.AND) || apply.is(Operator.OR)) {
+            apply.arguments().forEach(it -> collectBounds(it, holds != apply.is(Operator.NOT), variable, into));
+        } else if ((apply.is(Operator.LT) || apply.is(Operator.LE))
+                && variable.sort() == Sort.INT
+                && apply.argument(holds ? 1 : 0).equals(variable)) {
+            into.add(Terms.add(apply.argument(holds ? 0 : 1), Terms.integer(apply.is(Operator.LT) == holds ? 1 : 0)));
+        } else if (holds && ValueKinds.isOfState(apply.symbol())) {
+            into.add(apply);
+        }
     }
 
     /** A measure of how much the body says. */
@@ -193,12 +239,20 @@ final class Problem {
     }
 
     /** Each k for which a formula tests whether a position is below k, as for the liars or for a subgroup. */
-    private static Set<Term> prefixes(List<Term> formulas) {
+    private Set<Term> prefixes(List<Term> formulas) {
+        Set<Term> heard = new HashSet<>();
+        Rewriting.visit(Terms.and(formulas), part -> {
+            if (part instanceof Apply use
+                    && use.symbol() instanceof Function function
+                    && (function.role() == Role.HEARD || ValueKinds.isOfState(function))) {
+                heard.addAll(use.arguments());
+            }
+        });
         Set<Term> ends = new LinkedHashSet<>();
         Rewriting.visit(Terms.and(formulas), part -> {
             if (part instanceof Apply test && test.free().size() == 1) {
                 Var process = test.free().iterator().next();
-                if (process.sort() == Sort.PID) {
+                if (process.sort() == Sort.PID && (!counters.exist() || heard.contains(process))) {
                     end(test, Terms.apply(Function.POSITION, process)).ifPresent(ends::add);
                 }
             }

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.schemes.Instance;
@@ -28,6 +30,9 @@ final class Universals {
         final List<Universal> universals = new ArrayList<>();
         final List<Consumer<Term>> listeners = new ArrayList<>();
     }
+
+    /** The kind of the processes that stand for their positions; see {@link LoopCounters}. */
+    private static final Object COUNTERS = Function.POSITION;
 
     private final Problem problem;
     private final GroundInstances instances;
@@ -106,11 +111,22 @@ final class Universals {
     void admit(Apply use) {
         int cost = instances.ancestry(use).cost();
         if (use.sort() == Sort.PID) {
-            agenda.at(cost, () -> admit(Sort.PID, use));
+            agenda.at(cost, () -> admit(isCounter(use) ? COUNTERS : Sort.PID, use));
         } else if (hasValueVariables && use.sort() != Sort.BOOL) {
-            agenda.at(cost, () -> admit(kindOf(use), use));
+            agenda.at(cost + surchargeAsKey(kindOf(use)), () -> admit(kindOf(use), use));
         }
         admitArguments(use);
+    }
+
+    private boolean isCounter(Apply process) {
+        NamedBinder some = problem.schemes.witnessedBy(process.symbol());
+        return some == null
+                ? problem.counters.exist() && process.is(Function.IN_TURN)
+                : problem.counters.isVariable(some, problem.schemes.variableOf(process.symbol()));
+    }
+
+    private int surchargeAsKey(Object kind) {
+        return problem.kinds().isOfKeys(kind) ? Costs.UNREAD_KEY : 0;
     }
 
     private Object kindOf(Apply use) {
@@ -122,13 +138,21 @@ final class Universals {
 
     /** Keys such as 0 or {@code k + 1} are individuals too. */
     void admitArguments(Apply use) {
-        for (int i = 0; hasValueVariables && i < use.arity(); i++) {
+        for (int i = 0; i < use.arity(); i++) {
             Term argument = use.argument(i);
-            if (argument.sort() != Sort.PID && argument.sort() != Sort.BOOL) {
-                Object kind = problem.kinds().ofArgument(use.symbol(), i);
+            if (argument.sort() == Sort.PID && problem.counters.exist() && !isWitness(use)) {
+                Object kind = problem.counters.isArgument(use.symbol(), i) ? COUNTERS : Sort.PID;
                 agenda.at(instances.ancestry(argument).cost(), () -> admit(kind, argument));
+            } else if (hasValueVariables && argument.sort() != Sort.PID && argument.sort() != Sort.BOOL) {
+                Object kind = problem.kinds().ofArgument(use.symbol(), i);
+                int surcharge = ValueKinds.isOfState(use.symbol()) ? 0 : surchargeAsKey(kind);
+                agenda.at(instances.ancestry(argument).cost() + surcharge, () -> admit(kind, argument));
             }
         }
+    }
+
+    private static boolean isWitness(Apply use) {
+        return ((Function) use.symbol()).role() == Role.SKOLEM;
     }
 
     private Domain domain(Object kind) {
@@ -147,13 +171,16 @@ final class Universals {
     void require(Universal universal) {
         int index = universal.binding().firstUnbound();
         Sort sort = universal.named().variables().get(index).sort();
-        Object kind = sort == Sort.PID ? sort : problem.kinds().ofVariable(universal.named(), index);
+        Object kind = kindOfNext(universal);
         Domain domain = domain(kind);
         domain.universals.add(universal);
         if (problem.isCentral(universal.named().name())) {
             noteMailboxes(universal, index);
         }
         domain.members.values().forEach(individual -> bind(universal, individual));
+        if (problem.kinds().isOfKeys(kind)) {
+            agenda.at(agenda.cost() + Costs.VALUE, () -> bindToLowerBounds(universal, domain));
+        }
         if (domain.universals.size() == 1) {
             agenda.at(agenda.cost() + Costs.UNMENTIONED, () -> {
                 if (domain.members.isEmpty() && agenda.lacksNothing()) {
@@ -161,6 +188,26 @@ final class Universals {
                 }
             });
         }
+    }
+
+    private void bindToLowerBounds(Universal universal, Domain domain) {
+        Binding binding = universal.binding();
+        for (Term bound : problem.lowerBounds(universal.named(), binding.firstUnbound())) {
+            long value = bound.free().stream().allMatch(it -> binding.of(it) != null)
+                    ? valuation.of(bound, binding)
+                    : Valuation.OPEN;
+            if (value != Valuation.OPEN && !domain.members.containsKey(value)) {
+                bind(universal, binding.ground(bound));
+            }
+        }
+    }
+
+    private Object kindOfNext(Universal universal) {
+        int index = universal.binding().firstUnbound();
+        if (universal.named().variables().get(index).sort() != Sort.PID) {
+            return problem.kinds().ofVariable(universal.named(), index);
+        }
+        return problem.counters.isVariable(universal.named(), index) ? COUNTERS : Sort.PID;
     }
 
     private void noteMailboxes(Universal universal, int index) {
@@ -175,7 +222,7 @@ final class Universals {
     private void bind(Universal universal, Term individual) {
         Ancestry ancestry = universal.ancestry().with(instances.ancestry(individual));
         int cost = Math.max(agenda.cost(), ancestry.cost());
-        if (individual.sort() != Sort.PID) {
+        if (individual.sort() != Sort.PID && surchargeAsKey(kindOfNext(universal)) == 0) {
             boolean isTally = problem.hasCount(universal.named());
             cost += !isTally ? Costs.VALUE : Costs.TALLY;
         }

@@ -4,6 +4,7 @@ import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
@@ -28,6 +29,7 @@ final class ValueKinds {
     private record Local(Symbol name, Var variable) {}
 
     private final Map<Object, Object> parents = new HashMap<>();
+    private final Set<Object> keys = new HashSet<>();
 
     /** @param premises without binders */
     ValueKinds(List<Term> premises, BinderNames names) {
@@ -40,6 +42,27 @@ final class ValueKinds {
                         new Local(named.name(), named.parameters().get(i))));
             }
         }
+        List<Object> places = List.copyOf(keys);
+        keys.clear();
+        places.forEach(place -> keys.add(root(place)));
+    }
+
+    /** Whether the function is a field, or the entries of one, at some moment. */
+    static boolean isOfState(Symbol symbol) {
+        return symbol instanceof Function function
+                && (function.role() == Role.STATE
+                        || function.role() == Role.STATE_PRIMED
+                        || function.role() == Role.INITIAL);
+    }
+
+    /** Whether some collection in the state has keys or indices of this kind. */
+    boolean isOfKeys(Object kind) {
+        return keys.contains(kind);
+    }
+
+    /** Whether the state has a collection whose keys are no processes. */
+    boolean hasKeys() {
+        return !keys.isEmpty();
     }
 
     Object ofResult(Symbol function) {
@@ -64,6 +87,11 @@ final class ValueKinds {
                     List<Object> linked = new ArrayList<>(List.of(new Argument(apply.symbol(), i)));
                     sources(apply.argument(i), owner, linked, new HashSet<>());
                     join(linked);
+                    if (isOfState(apply.symbol())
+                            && apply.argument(i).sort() != Sort.PID
+                            && apply.argument(i).sort() != Sort.BOOL) {
+                        keys.add(new Argument(apply.symbol(), i));
+                    }
                 }
             } else if (apply.is(Operator.EQ) || apply.is(Operator.LE) || apply.is(Operator.LT)) {
                 List<Object> linked = new ArrayList<>();
