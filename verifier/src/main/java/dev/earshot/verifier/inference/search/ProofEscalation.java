@@ -69,7 +69,10 @@ final class ProofEscalation {
         // in a small group every number is bounded, whatever the lemmas say
         List<CandidateLemma.AtPoint> lean =
                 joined(goal.support, free.stream().filter(this::isBound).toList());
-        if (isProved(goal, lean, Attempt.GLANCE) || isReopened(goal, induction.failsInAnotherGroup(goal))) {
+        Attempt first = goal.support.stream().anyMatch(CandidateLemma.AtPoint::speaksOfKeys)
+                ? Attempt.PERSISTENT
+                : Attempt.GLANCE;
+        if (isProved(goal, lean, first) || isReopened(goal, induction.failsInAnotherGroup(goal))) {
             return true;
         }
         if (hasCut && goal.form.hearsInSeveralRounds()) {
