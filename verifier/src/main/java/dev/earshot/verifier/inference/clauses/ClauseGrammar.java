@@ -68,6 +68,7 @@ public final class ClauseGrammar {
     public final PredicateMiner landmarks;
     final StateSlots slots;
     final List<KeySpace> spaces;
+    final List<KeyedLocks.Lock> keyedLocks;
     /** The terms that are evaluated in a state; all else is computed from their values. */
     final List<Term> features = new ArrayList<>();
 
@@ -96,6 +97,7 @@ public final class ClauseGrammar {
         this.thresholds = List.copyOf(landmarks.thresholds);
         this.slots = new StateSlots(parts, landmarks);
         this.spaces = slots.spaces();
+        this.keyedLocks = KeyedLocks.of(system, this, parts);
         new LiteralMiner(this, parts).mine(system);
     }
 

@@ -199,7 +199,11 @@ public final class ClauseNamer {
     }
 
     private String member(Bind bind) {
-        List<Term> guards = parts.guard(bind.body()).operands(Operator.AND);
+        // a quantifier over no entries says nothing of the parts that it reads
+        List<Term> guards = parts.guard(Terms.and(bind.body().operands(Operator.AND).stream()
+                        .filter(it -> !(Terms.not(it) instanceof Bind))
+                        .toList()))
+                .operands(Operator.AND);
         Term member = Terms.and(bind.body().operands(Operator.AND).stream()
                 .filter(it -> !guards.contains(it))
                 .toList());

@@ -54,6 +54,7 @@ public final class ConjectureGenerator {
         hints.conditions.forEach(condition -> consequences(list, condition));
         hints.copies.forEach(copy -> sources(list, copy));
         hints.flags.forEach(votes::flagLocks);
+        grammar.keyedLocks.forEach(lock -> quorums(list, List.of(Test.present(lock.outcome())), Test.of(lock.test())));
         return list.clauses();
     }
 

@@ -180,6 +180,7 @@ final class LiteralMiner {
             }
         }
         subsets();
+        grammar.keyedLocks.forEach(lock -> flag(lock.test()));
         slots.entries(P).stream().filter(Slot::isKey).forEach(this::otherKeys);
     }
 

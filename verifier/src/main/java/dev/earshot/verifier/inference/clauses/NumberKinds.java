@@ -16,6 +16,7 @@ import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -33,14 +34,23 @@ import java.util.stream.Stream;
  * owners another. It also shows that owners break the ties between rounds.
  */
 final class NumberKinds {
+    /** The keys or indices of a collection. */
+    private record Key(Function function, int argument) {}
+
     /** A forest over functions and bound variables. Those of one kind have the same root. */
     private final Map<Object, Object> parents = new HashMap<>();
 
     private final Map<Function, Function> now = new HashMap<>();
     private final Set<Term> comparisons = new HashSet<>();
 
+    /** The keys for which each variable of a clause stands. */
+    private final Map<Term, Set<Key>> keys = new HashMap<>();
+
     /** Pairs of kinds, of which the second is compared where the first is equal. */
     private final Set<List<Object>> tieBreaks = new HashSet<>();
+
+    /** The very functions that are compared there. */
+    private final Set<Object> tieBreakers = new HashSet<>();
 
     NumberKinds(RoundSystem system) {
         for (Tense tense : Tense.values()) {
@@ -70,6 +80,12 @@ final class NumberKinds {
                 .forEach(tie -> noteTieBreak(tie, List.of(operator.key()))));
     }
 
+    /** From now on the variable is of the kind of this argument of the function, as well as of those noted before. */
+    void noteKey(Var variable, Function function, int argument) {
+        keys.computeIfAbsent(variable, any -> new LinkedHashSet<>())
+                .add(new Key(now.getOrDefault(function, function), argument));
+    }
+
     /** Whether they are of different kinds, and one reads the state. Anything may be compared with a constant or the phase. */
     boolean areApart(Term one, Term other) {
         List<Object> these = kinds(List.of(one));
@@ -91,8 +107,20 @@ final class NumberKinds {
                         kinds(List.of(minor)).stream().anyMatch(second -> tieBreaks.contains(List.of(first, second))));
     }
 
+    /** Whether the code breaks some tie by this very number, and not only by one of its kind. */
+    boolean isTieBreaker(Term number) {
+        return !Collections.disjoint(tieBreakers, sources(List.of(number)));
+    }
+
     /** @param isOfCode a claim may bound any counter by the phase, and so does not make it a phase */
     private void compare(Term term, boolean isOfCode) {
+        if (term instanceof Apply entry && entry.symbol() instanceof Function function && now.containsKey(function)) {
+            for (int i = 1; i < entry.arity(); i++) {
+                Set<Object> met = sources(List.of(entry.argument(i)));
+                met.add(new Key(now.get(function), i));
+                unite(met);
+            }
+        }
         if (term instanceof Apply test
                 && PredicateMiner.isComparison(test)
                 && test.argument(0).sort() == Sort.INT) {
@@ -142,6 +170,7 @@ final class NumberKinds {
     }
 
     private void noteTieBreak(Term tie, List<Term> compared) {
+        tieBreakers.addAll(sources(compared));
         for (Object major : kinds(((Apply) tie).arguments())) {
             kinds(compared).stream()
                     .filter(minor -> !minor.equals(major))
@@ -165,7 +194,9 @@ final class NumberKinds {
         if (number.sort() != Sort.INT || !seen.add(number)) {
             return;
         }
-        if (number instanceof Var) {
+        if (keys.containsKey(number)) {
+            sources.addAll(keys.get(number));
+        } else if (number instanceof Var) {
             sources.add(number);
         } else if (number instanceof Apply apply && apply.symbol() instanceof Function function) {
             boolean isSize = function.role() == Role.PARAMETER && !apply.is(Vocabulary.PHASE);

@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.inference.roles.ProcessNumberings;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -120,6 +121,7 @@ public final class PredicateMiner {
                             formula, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at))),
                     this::notice);
         }
+        numberings.addAll(ProcessNumberings.in(formulas));
         if (system.speaksOf(Vocabulary.ALIVE)) {
             Var process = Var.fresh("s", Sort.PID);
             quantities.add(Terms.count(process, Terms.not(Terms.apply(Vocabulary.ALIVE, process))));
@@ -189,9 +191,7 @@ public final class PredicateMiner {
                     .filter(side -> apply.argument(side) instanceof Apply number && number.is(Function.POSITION))
                     .forEach(side -> noticeTurn(apply.argument(1 - side)));
         }
-        if (apply.is(Function.NUMBER) || apply.is(Function.POSITION)) {
-            numberings.add((Function) apply.symbol());
-        }
+
         parts.of(apply)
                 .filter(part ->
                         part.levels().size() == 1 && part.innermost().length().isPresent())

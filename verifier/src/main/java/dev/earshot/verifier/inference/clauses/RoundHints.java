@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
+import dev.earshot.verifier.inference.roles.AgreedNumbers;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;

@@ -83,6 +83,7 @@ final class StateSlots {
                     .sorted(Comparator.comparingInt(
                             minor -> landmarks.writers(minor.function()).size()))
                     .flatMap(this::asNumber)
+                    .sorted(Comparator.comparing(minor -> !landmarks.kinds.isTieBreaker(minor)))
                     .filter(minor -> landmarks.kinds.breaksTies(minor, major.term()))
                     .findFirst()
                     .ifPresent(minor -> pairs.add(major.before(minor)));
@@ -268,6 +269,9 @@ final class StateSlots {
         }
         KeySpace space = spaces.computeIfAbsent(kind, any -> new KeySpace(variables("k", level)));
         List<Term> key = List.copyOf(space.variables);
+        for (int i = 0; i < key.size(); i++) {
+            landmarks.kinds.noteKey(space.variables.get(i), part.function(), outer.size() + i);
+        }
         space.addAnchor(
                 isProcess
                         ? Literal.TRUE
@@ -277,7 +281,7 @@ final class StateSlots {
         return key;
     }
 
-    private static List<Var> variables(String name, Keys level) {
+    static List<Var> variables(String name, Keys level) {
         return IntStream.range(0, level.variables().size())
                 .mapToObj(i -> Var.fresh(
                         i == 0 ? name : name + i, level.variables().get(i).sort()))

@@ -15,6 +15,7 @@ import dev.earshot.verifier.inference.drafts.Cupboard;
 import dev.earshot.verifier.inference.drafts.RaftLog;
 import dev.earshot.verifier.inference.drafts.SeenValues;
 import dev.earshot.verifier.inference.drafts.TwoSlots;
+import dev.earshot.verifier.inference.drafts.ValueLocks;
 import dev.earshot.verifier.inference.drafts.ViewLog;
 import dev.earshot.verifier.inference.drafts.VoteSet;
 import dev.earshot.verifier.inference.drafts.VoteVector;
@@ -55,6 +56,7 @@ class ClauseMeaningTest {
                 ViewLog.class,
                 SeenValues.class,
                 RaftLog.class,
+                ValueLocks.class,
                 Cupboard.class
             })
     void the_forms_of_clauses_about_each_kind_of_collection_agree(Class<?> type) throws IOException {

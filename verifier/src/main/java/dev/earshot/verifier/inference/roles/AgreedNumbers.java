@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.clauses;
+package dev.earshot.verifier.inference.roles;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
@@ -20,10 +20,10 @@ import java.util.Set;
  * The integers that a claim equates, and those that the code copies into them. They are values to agree on even if they
  * are computed and no inputs, as the commands and terms in a log often are.
  */
-final class AgreedNumbers {
+public final class AgreedNumbers {
     private final Set<Function> functions = new HashSet<>();
 
-    AgreedNumbers(RoundSystem system) {
+    public AgreedNumbers(RoundSystem system) {
         system.claims().stream()
                 .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE)
                 .flatMap(claim -> claim.at().stream())
@@ -37,7 +37,7 @@ final class AgreedNumbers {
         }
     }
 
-    boolean contains(Function function) {
+    public boolean contains(Function function) {
         return functions.contains(function);
     }
 
