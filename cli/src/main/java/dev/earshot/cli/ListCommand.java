@@ -19,8 +19,8 @@ import java.util.Map;
         description = {
             "List the protocols that come with Earshot.",
             "",
-            "A timeout that is too short costs a safe-always protocol time, a waiting one nothing, and can make a"
-                    + " synchronous one decide wrongly."
+            "A timeout that is too short slows a safe-always protocol, does not affect a waiting"
+                    + " one, and can make a synchronous one decide wrongly."
         })
 final class ListCommand extends Question {
     @Override

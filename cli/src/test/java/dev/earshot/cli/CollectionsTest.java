@@ -123,7 +123,7 @@ class CollectionsTest {
             }
         }
         assertThat(refusals)
-                .anyMatch(why -> why.startsWith("63 parts are to follow byte 1,"))
+                .anyMatch(why -> why.startsWith("63 parts should follow byte 1,"))
                 .contains("no java.util.Set<java.lang.Integer> can be made of what was read");
     }
 

@@ -135,7 +135,7 @@ class InterruptionTest {
         };
 
         assertThat(interruptedSaying(
-                        "interrupted; the runs that were done are kept in .*kept, and the same command goes on with the others",
+                        "interrupted; the runs that were done are kept in .*kept, and the same command resumes the rest",
                         command))
                 .isEmpty();
 

@@ -113,8 +113,9 @@ class MergeRefusalTest {
         rewrite(twin, text -> text.replace("runs\t2\t2\t2\t", "runs\t2\t2\t2\t7"));
 
         assertThat(refusal("merge o twin.shard"))
-                .isEqualTo("'" + SECOND + "' and 'twin.shard' are both shard 1/2, with different results; name only"
-                        + " one, and unless the runs were in real time, see whether the protocol is deterministic");
+                .isEqualTo(
+                        "'" + SECOND + "' and 'twin.shard' are both shard 1/2, with different results;"
+                                + " name only one, and unless the runs were in real time, check that the protocol is deterministic");
     }
 
     @Test

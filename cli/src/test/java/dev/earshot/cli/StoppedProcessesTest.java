@@ -160,7 +160,7 @@ class StoppedProcessesTest {
         Ran ran = earshot("simulate", Counting.class, 2);
 
         refutesAgreement(ran);
-        assertThat(ran.out()).contains(", in the states in which they put out their results");
+        assertThat(ran.out()).contains(", in the states in which they output their results");
         refutesAgreement(replay("target/earshot/simulate-Counting-agreement.itf.json"));
     }
 

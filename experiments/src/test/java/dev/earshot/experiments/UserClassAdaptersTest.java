@@ -179,7 +179,7 @@ class UserClassAdaptersTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             delay: @Telling(5ms)                :: which takes (Duration base, int weight)
-            delay: @Telling(weight 1, base 5ms) :: 'weight 1' stands in the place of base
+            delay: @Telling(weight 1, base 5ms) :: 'weight 1' is given where base is expected
             delay: @Telling(5ms, 1.5)           :: '1.5' is not a whole number
             delay: @Telling(5ms, 0)             :: threw IllegalArgumentException: no weight
             delay: @Telling(0ms, -1)            :: ns; return 0 or more

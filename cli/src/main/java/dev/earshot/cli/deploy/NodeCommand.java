@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "node",
         description = {
             "Run one process of a group on several machines, until it is stopped.",
-            "It goes on where its journal ends. Without one it waits until all others are up."
+            "It resumes from its journal. Without one it waits until all others are up."
         })
 public final class NodeCommand implements Command {
     @Mixin
@@ -38,8 +38,8 @@ public final class NodeCommand implements Command {
 
     @Option(
             names = "--first-start",
-            description =
-                    "Vouch that this process has never run, so that it waits for nobody. Never put it into a script: a process that has run may vote twice.")
+            description = "Declare that this process has never run, so that it waits for nobody. Never put it into"
+                    + " a script: a process that has run may vote twice.")
     boolean first;
 
     @Mixin

@@ -26,7 +26,10 @@ public final class WorkerCommand implements Command {
     @Mixin
     GroupFileOptions file;
 
-    @Parameters(index = "1", paramLabel = "PROCESS", description = "Whose address and certificate it takes: p0, p1, …")
+    @Parameters(
+            index = "1",
+            paramLabel = "PROCESS",
+            description = "The member whose address and certificate to use: p0, p1, …")
     String process;
 
     @Option(

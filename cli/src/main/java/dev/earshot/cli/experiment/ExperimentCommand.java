@@ -56,7 +56,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {CompareCommand.class, TuneCommand.class, MergeCommand.class},
         description = {
             "Run every combination of the settings in FILE, and report latencies and costs.",
-            "A sweep that was interrupted goes on where it was when it is started again with the same --out."
+            "An interrupted experiment resumes when it is started again with the same --out."
         })
 public final class ExperimentCommand extends Question implements Shardable {
     @Parameters(
@@ -242,7 +242,7 @@ public final class ExperimentCommand extends Question implements Shardable {
             cancelled.set(true);
             console.err()
                     .println("interrupted; the runs that were done are kept in " + out
-                            + ", and the same command goes on with the others");
+                            + ", and the same command resumes the rest");
         };
         try (ProgressBar progress = new ProgressBar(console, "runs", 1)) {
             return Interruption.possible(

@@ -115,9 +115,8 @@ public final class ExploreCommand implements Command {
 
     @Option(
             names = "--inductive",
-            description =
-                    "Instead of runs, take every state over small domains in which the invariants are true, reachable or"
-                            + " not: the properties follow, and each round keeps the invariants.")
+            description = "Instead of exploring runs, check on every small state, reachable or not, that the"
+                    + " invariants are inductive and imply the properties.")
     boolean inductive;
 
     @Option(names = "--verbose", description = "Also print the reductions, and the new states of each round.")
@@ -126,9 +125,8 @@ public final class ExploreCommand implements Command {
     @Option(
             names = "--again",
             paramLabel = "PREDICATE",
-            description =
-                    "Before the claims, look for a run that never reaches the goal of a termination although the heard-of sets"
-                            + " of some round satisfy this again and again; may be given more than once.")
+            description = "Before the claims, look for a run that never reaches a termination's goal, although the"
+                    + " heard-of sets satisfy this infinitely often; may be given more than once.")
     List<String> again = List.of();
 
     @Option(

@@ -35,7 +35,7 @@ final class ServiceOptions {
             names = "--timeout",
             paramLabel = "TIME",
             converter = OptionValues.Span.class,
-            description = "The silence after which a member is suspected; give all the same (default: 1s).")
+            description = "The silence after which a member is suspected; use the same for all members (default: 1s).")
     Duration timeout = USUAL_TIMEOUT;
 
     Duration timeout() {

@@ -16,8 +16,7 @@ public final class RunOptions {
 
     @Option(
             names = "--synchronous",
-            description =
-                    "Run an algorithm whose safety rests on no message being late, which a network cannot promise.")
+            description = "Allow a synchronous algorithm, which a late message can make decide wrongly.")
     public boolean synchronous;
 
     @Option(

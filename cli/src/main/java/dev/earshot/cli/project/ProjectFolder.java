@@ -136,7 +136,7 @@ record ProjectFolder(Path root, Path shown) {
     private void append(FileTransaction files, String file, String key, String value, List<String> edited)
             throws IOException {
         if (Files.isDirectory(root.resolve(file))) {
-            throw new InputException(shown.resolve(file) + " is a folder, where a file is to get a line; move it away");
+            throw new InputException(shown.resolve(file) + " is a folder, but must be a file; move it away");
         }
         String old = text(file);
         if (!old.contains(key)) {

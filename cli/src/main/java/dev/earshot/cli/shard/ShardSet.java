@@ -101,8 +101,8 @@ public final class ShardSet {
         ShardFile twin = files.putIfAbsent(header.shard().index(), kept);
         if (twin != null && !twin.digest().equals(file.digest())) {
             throw new InputException("'" + twin.name() + "' and '" + file.name() + "' are both shard " + header.shard()
-                    + ", with different results; name only one, and unless the runs were in real time, see whether the"
-                    + " protocol is deterministic");
+                    + ", with different results; name only one, and unless the runs were in real time, check"
+                    + " that the protocol is deterministic");
         }
     }
 

@@ -229,7 +229,7 @@ public final class ShardWriter implements AutoCloseable {
 
     /** What is said when the process is told to end. */
     public String unfinished() {
-        return "shard " + shard() + " is unfinished, and the same command goes on with it";
+        return "shard " + shard() + " is unfinished, and the same command resumes it";
     }
 
     /**

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
         name = "sweep",
         description = {
             "Verify PROTOCOL for each combination of parameter values.",
-            "Values that its constraints exclude are tried too; the exit code speaks of those that they allow, if there are any."
+            "Values that its constraints exclude are tried too, but the exit code covers only the"
+                    + " allowed ones, if there are any."
         })
 public final class SweepCommand extends Question {
     private static final Pattern RANGE = Pattern.compile("([^=]+)=(-?\\d{1,7})(?:\\.\\.(-?\\d{1,7}))?");

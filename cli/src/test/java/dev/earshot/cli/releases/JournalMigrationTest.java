@@ -126,7 +126,7 @@ class JournalMigrationTest {
         for (FrozenGroup group : List.of(GROUP, FrozenGroup.REBORN)) {
             try (FileDisk disk = new FileDisk(watched)) {
                 assertThatThrownBy(() -> group.open(group == GROUP ? 0 : 1, disk))
-                        .hasMessageContainingAll("is that of p1 of 'votes'", "keep the journal");
+                        .hasMessageContainingAll("belongs to p1 of 'votes'", "keep the journal");
             }
         }
 

@@ -266,7 +266,7 @@ final class FrameFormat {
         ConfiguredMember leader = config.seat(config.leader());
         EnvelopeFormat.require(
                 leader != null && leader.role() == ConfiguredMember.Role.VOTER,
-                "the leader of a configuration is no voter");
+                "the leader of a configuration is not a voter");
         EnvelopeFormat.require(
                 seats.stream().map(ConfiguredMember::name).distinct().count() == seats.size(),
                 "a member has two seats");

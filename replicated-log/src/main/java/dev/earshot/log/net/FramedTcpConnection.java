@@ -309,7 +309,7 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
         } else if (receiver != null) {
             received |= kind != EnvelopeFormat.PING;
             receiver.receive(kind, in);
-            EnvelopeFormat.require(!in.hasRemaining(), "an envelope goes on after its end");
+            EnvelopeFormat.require(!in.hasRemaining(), "an envelope has trailing bytes");
         } else {
             EnvelopeFormat.require(kind == EnvelopeFormat.HELLO, ConnectionHello.FOREIGN);
             greet(in);

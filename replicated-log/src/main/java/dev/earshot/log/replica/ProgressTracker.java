@@ -143,7 +143,7 @@ final class ProgressTracker {
     private String standing(Membership.ConfigPeriod era) {
         ConfiguredMember own = era.config().seat(host.name);
         if (own == null) {
-            return "; " + host.name + " is no member";
+            return "; " + host.name + " is not a member";
         }
         if (own.role() == ConfiguredMember.Role.LEARNER) {
             return "; " + host.name + " learns, and does not vote";

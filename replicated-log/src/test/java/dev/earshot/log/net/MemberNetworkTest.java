@@ -185,7 +185,7 @@ class MemberNetworkTest {
                 "02000001", "an envelope is not of 1 to 33554432 bytes",
                 "0000000163", "an envelope is of an unknown kind",
                 "000000020300", "an envelope ends early",
-                "000000020200", "an envelope goes on after its end");
+                "000000020200", "an envelope has trailing bytes");
         call(p1, "p0", p0.address);
         exchange(p1, "p1", p0, "p0");
 

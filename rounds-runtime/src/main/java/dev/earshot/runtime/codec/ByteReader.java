@@ -96,7 +96,7 @@ public final class ByteReader {
     int length(long length) {
         if (length < 0 || length > remaining()) {
             throw new MalformedException(
-                    length + " parts are to follow byte " + next + ", and " + remaining() + " bytes do");
+                    length + " parts should follow byte " + next + ", but only " + remaining() + " bytes remain");
         }
         return (int) length;
     }

@@ -48,13 +48,13 @@ final class UnreadableException extends RuntimeException {
     static UnreadableException ofOtherProcess(String owner, String opener) {
         return new UnreadableException(
                 -1,
-                "is that of " + owner + ", and this is " + opener
+                "belongs to " + owner + ", not to " + opener
                         + "; keep the journal, and start the process that wrote it, or name the right folder");
     }
 
     static UnreadableException ofOtherIdentity(String owner, String difference) {
         return new UnreadableException(
-                -1, "is that of " + owner + ", and does not fit this process (keep the journal): " + difference);
+                -1, "belongs to " + owner + ", and does not fit this process (keep the journal): " + difference);
     }
 
     RefusedException of(Object file) {

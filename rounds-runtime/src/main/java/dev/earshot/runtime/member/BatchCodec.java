@@ -74,7 +74,7 @@ public final class BatchCodec {
         ByteReader in = new ByteReader(frame);
         int form = in.readByte();
         if (form != FORM && form != SIGNALS) {
-            throw new MalformedException("it is no frame of this form, " + FORM);
+            throw new MalformedException("it is not a frame of this form, " + FORM);
         }
         int size = in.readLength();
         Batch batch = new Batch(Math.max(1, size));

@@ -95,7 +95,7 @@ public final class Conformance {
             }
             boolean first = putOut && line.output().get().round() == round - 1;
             if (first && Content.differ(line.output().get().value(), now.get())) {
-                return Optional.of("after round " + round + ", p" + p + " put out "
+                return Optional.of("after round " + round + ", p" + p + " output "
                         + StateFields.show(line.output().get().value()) + ", in lock-step "
                         + StateFields.show(now.get()));
             }

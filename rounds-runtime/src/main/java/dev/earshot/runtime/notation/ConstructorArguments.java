@@ -67,8 +67,8 @@ final class ConstructorArguments {
         if (!named && parameter.getType() == String.class && labelled.group(2).isBlank()) {
             return text;
         } else if (!named && parameter.isNamePresent()) {
-            throw new IllegalArgumentException("'" + text + "' stands in the place of " + parameter.getName()
-                    + "; the arguments are " + signature(constructor));
+            throw new IllegalArgumentException("'" + text + "' is given where " + parameter.getName()
+                    + " is expected; the arguments are " + signature(constructor));
         }
         return labelled.group(3);
     }

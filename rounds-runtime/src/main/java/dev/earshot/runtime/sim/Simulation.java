@@ -182,7 +182,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      */
     public void suspectAfter(Duration silent) {
         if (silent.isNegative()) {
-            throw new IllegalArgumentException("a process is to be suspected after " + silent + "; that is 0 or more");
+            throw new IllegalArgumentException(
+                    "the time until a process is suspected must not be negative, but is " + silent);
         }
         silence = new SimulatedFailureDetector(n, silent.toNanos());
         silenceDue = now;

@@ -43,7 +43,8 @@ final class PemKey {
             PrivateKeyInfo key = found instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : (PrivateKeyInfo) found;
             return new PKCS8EncodedKeySpec(key.getEncoded());
         } catch (IOException | RuntimeException e) {
-            throw new RefusedException("the key " + file + " is damaged: it is no " + kind + "; copy it again");
+            throw new RefusedException(
+                    "the key " + file + " is damaged: it is not a valid " + kind + "; copy it again");
         }
     }
 }

@@ -368,7 +368,7 @@ public final class Wire {
     /** Reads the answer to a question, where nothing was proposed. */
     public static MemberStatus readStatus(ByteReader in) {
         if (in.readByte() != STATUS) {
-            throw new MalformedException("it is no status");
+            throw new MalformedException("it is not a status");
         }
         return STATUSES.read(in);
     }
@@ -384,7 +384,7 @@ public final class Wire {
             switch (in.readByte()) {
                 case INPUT -> proposals.accept(readInput(in));
                 case STATUS -> question.run();
-                default -> throw new MalformedException("it is no request");
+                default -> throw new MalformedException("it is not a request");
             }
         }
     }
@@ -415,7 +415,7 @@ public final class Wire {
             switch (in.readByte()) {
                 case REPLY -> replies.accept(readReply(in));
                 case STATUS -> statuses.accept(STATUSES.read(in));
-                default -> throw new MalformedException("it is no answer");
+                default -> throw new MalformedException("it is not an answer");
             }
         }
     }

@@ -170,7 +170,7 @@ class MessageCodecTest {
 
         assertThatThrownBy(() -> CODEC.read(0, new ByteReader(out.take())))
                 .isInstanceOf(MalformedException.class)
-                .hasMessage("2147483647 parts are to follow byte 5, and 0 bytes do");
+                .hasMessage("2147483647 parts should follow byte 5, but only 0 bytes remain");
     }
 
     @Test

@@ -126,8 +126,9 @@ class JournalFileTest {
                         + " more than its type); keep the journal, and use the classes of p1 of 'g' (n=3,"
                         + " ToyLastVoting<String>)");
         assertThatThrownBy(() -> open(Identity.ofText(IDENTITY.text().replace("n=3", "n=5")), String.class))
-                .hasMessageStartingWith("the journal in memory is that of p1 of 'g' (n=3, ToyLastVoting<String>), and"
-                        + " does not fit this process (keep the journal): n is `5` here and `3` there");
+                .hasMessageStartingWith(
+                        "the journal in memory belongs to p1 of 'g' (n=3, ToyLastVoting<String>), and does not"
+                                + " fit this process (keep the journal): n is `5` here and `3` there");
     }
 
     @Test

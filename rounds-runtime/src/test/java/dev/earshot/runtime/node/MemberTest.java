@@ -382,7 +382,8 @@ class MemberTest {
         start(2);
 
         assertThat(results).allMatch(it -> get(it).equals(large));
-        assertThatThrownBy(() -> members.get(0).propose(99, large + large)).hasMessageContaining("and 16384 fit");
+        assertThatThrownBy(() -> members.get(0).propose(99, large + large))
+                .hasMessageContaining("and the limit is 16384");
     }
 
     @Test
@@ -423,7 +424,7 @@ class MemberTest {
         stopAll();
 
         assertThatThrownBy(() -> start(1, builder(1).disk(new FileDisk(folder.resolve("journal/p0")))))
-                .hasMessageContainingAll("is that of p0 of 'local'", "and this is p1 of 'local'");
+                .hasMessageContainingAll("belongs to p0 of 'local'", "not to p1 of 'local'");
         assertThatThrownBy(() -> start(1, builder(1).firstStart(true))).hasMessageStartingWith("p1 has run before");
     }
 

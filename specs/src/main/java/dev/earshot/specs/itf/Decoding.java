@@ -59,7 +59,7 @@ final class Decoding {
             case ENUM -> constant(json, type);
             case OPTIONAL ->
                 Optional.of(Optional.ofNullable(value(tagged(json, "Some"), type.content()))
-                        .orElseThrow(() -> expect.failed(json, "an option holds None, which is no value")));
+                        .orElseThrow(() -> expect.failed(json, "an option holds None, which is not a value")));
             case PID_MAP -> map(json, type.content());
             case OPTIONAL_NUMBER ->
                 CompositeValues.make(type, new Object[] {value(tagged(json, "Some"), type.content())});

@@ -90,7 +90,7 @@ record Expect(String file) {
             try {
                 return Double.parseDouble(text.value());
             } catch (NumberFormatException e) {
-                throw failed(json, "\"" + text.value() + "\" is no number");
+                throw failed(json, "\"" + text.value() + "\" is not a number");
             }
         }
         throw instead(json, "a number such as {\"#unserializable\":\"0.5\"}");

@@ -86,7 +86,7 @@ public final class ConstantPool {
 
     private String className(int index) throws IOException {
         if (index >= classes.length || classes[index] >= texts.length || texts[classes[index]] == null) {
-            throw new IOException("entry " + index + " of the constant pool is no class");
+            throw new IOException("entry " + index + " of the constant pool is not a class");
         }
         return texts[classes[index]];
     }

@@ -199,7 +199,7 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
                 && value(claim, onlyOutputs(putOut)) == Value.FALSE
                 && current.stream().anyMatch(cut -> value(claim, onlyOutputs(cut)) == Value.TRUE);
         return isRefuted
-                ? Optional.of(new Refuting<>(putOut, ", in the states in which they put out their results"))
+                ? Optional.of(new Refuting<>(putOut, ", in the states in which they output their results"))
                 : Optional.empty();
     }
 

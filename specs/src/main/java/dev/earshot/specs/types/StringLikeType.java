@@ -43,7 +43,7 @@ public enum StringLikeType {
             return this == IDENTIFIER ? identifier(text) : Instant.parse(text);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is no " + sample(0).getClass().getSimpleName() + " such as " + sample(0), e);
+                    "\"" + text + "\" is not a " + sample(0).getClass().getSimpleName() + " such as " + sample(0), e);
         }
     }
 

@@ -167,7 +167,7 @@ public record CollectionTraits(
                 return new CollectionTraits(form, false, null);
             }
         }
-        throw new IllegalArgumentException(type + " is no collection");
+        throw new IllegalArgumentException(type + " is not a collection");
     }
 
     /**
@@ -218,7 +218,7 @@ public record CollectionTraits(
         throw new IllegalArgumentException(
                 name.endsWith("#?")
                         ? ComparatorRegistry.UNNUMBERED
-                        : name + " is no kind of collection, as tree-set or immutable-list are");
+                        : name + " is not a kind of collection, such as tree-set or immutable-list");
     }
 
     /** An object that is equal for containers that behave alike. */

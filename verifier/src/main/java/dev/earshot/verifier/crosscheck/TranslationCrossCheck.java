@@ -121,8 +121,8 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         all.forEach(each -> missed.addAll(each.missed()));
         int passedOver = sum(all, BranchCoverage::passedOver);
         if (passedOver > 0) {
-            missed.add("those of " + passedOver
-                    + " more conditions, each below many others, were not looked at since that would cost too much");
+            missed.add("the outcomes of " + passedOver
+                    + " more conditions were skipped, since they are nested too deeply to check at acceptable cost");
         }
         Report.Validation validation = new Report.Validation(
                 cases,

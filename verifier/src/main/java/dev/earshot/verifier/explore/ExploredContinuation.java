@@ -38,7 +38,7 @@ record ExploredContinuation(List<Schedule> runs, int impossible, long states, Op
         if (!setup.everyChoice()
                 && !IntStream.range(0, root.coordinators().size())
                         .allMatch(number -> root.coordinators().get(number).equals(Pid.of(number % root.n())))) {
-            return skipped("coordinators are to take turns, and those of the run do not");
+            return skipped("the search needs coordinators that take turns, and those of the run do not");
         }
         Searches<P> searches = new Searches<>(setup);
         Searches.Done<P> done = searches.run();

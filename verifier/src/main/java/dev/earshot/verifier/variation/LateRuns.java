@@ -111,8 +111,8 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
 
     String note() {
         return runs == 0
-                ? "no run was executed beside the proofs: no inputs were found that are as given, among 2 to " + LARGEST
-                        + " processes that the constraints allow"
+                ? "no run was executed beside the proofs: no inputs were found that satisfy the"
+                        + " preconditions, among 2 to " + LARGEST + " processes that the constraints allow"
                 : "executed " + runs + " random runs of " + PHASES + " phases with late messages as well, n="
                         + sizes.stream().map(String::valueOf).collect(Collectors.joining(","))
                         + ": none breaks what is proved";

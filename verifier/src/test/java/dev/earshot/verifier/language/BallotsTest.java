@@ -135,7 +135,7 @@ class BallotsTest {
         String file = written(protocol, Optional.of(new Lossy(0))).replaceFirst("\\{\"number\":\\{[^}]*}}", NONE);
 
         assertThatThrownBy(() -> ItfFile.parse("run", file).decode(protocol))
-                .hasMessageEndingWith("an option holds None, which is no value");
+                .hasMessageEndingWith("an option holds None, which is not a value");
     }
 
     @Tag("medium")

@@ -164,7 +164,7 @@ final class ConnectionHealer extends AbstractActorWithTimers {
     }
 
     private void reconnect(Peer peer) {
-        MemberLog.debug(() -> own.process + " connects anew to " + peer.link.process);
+        MemberLog.debug(() -> own.process + " reconnects to " + peer.link.process);
         to(peer, artery.outgoing()).forEach(ArteryInternals.Outgoing::abort);
         peer.patience.reconnected();
         peer.interrupted = true;

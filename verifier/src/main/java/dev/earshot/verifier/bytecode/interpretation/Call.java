@@ -147,7 +147,7 @@ public record Call(
             return data.datum();
         }
         value.requireNoView();
-        throw new Unreadable(name + " is used on " + Describe.kind(value) + ", of which nothing is known", name);
+        throw new Unreadable(name + " is used on " + Describe.kind(value) + ", which is not supported", name);
     }
 
     /** The term of an argument that is not null and of the sort. */

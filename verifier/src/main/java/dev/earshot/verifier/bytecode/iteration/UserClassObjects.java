@@ -95,7 +95,8 @@ final class UserClassObjects {
                 || !SymbolicHeap.ownership(call).mayChange(cell, 0, call.site())) {
             throw new Unreadable(
                     "a write to field " + field.getName()
-                            + " of an object that is received, held by a collection or a record, or only looked at here; make a new object",
+                            + " of an object that is received, held by a collection or a record, or read-only here;"
+                            + " make a new object",
                     field.getName());
         } else if (!RoundProcess.class.isAssignableFrom(field.getType())) {
             call.heap()

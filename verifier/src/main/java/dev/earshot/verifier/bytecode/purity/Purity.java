@@ -230,7 +230,7 @@ public final class Purity {
         } else if (bootstrap.equals("java/lang/runtime/ObjectMethods")) {
             for (Object argument : call.bsmArgs) {
                 if (argument instanceof Handle component && call.name.equals("toString")) {
-                    requireClosed(Type.getType(component.getDesc()), call.name + " is asked of");
+                    requireClosed(Type.getType(component.getDesc()), call.name + " is called on");
                 } else if (argument instanceof Handle component && !isClosed(Type.getType(component.getDesc()))) {
                     requireHarmless(Object.class, "equals", "(Ljava/lang/Object;)Z", Opcodes.INVOKEVIRTUAL);
                 }

@@ -24,7 +24,7 @@ public record Fairness<P>(List<RoundPredicate<P>> always, List<RoundPredicate<P>
         recurrent = List.copyOf(recurrent);
         if (recurrent.size() > MOST) {
             throw new IllegalArgumentException(
-                    recurrent.size() + " predicates are to hold again and again; at most " + MOST);
+                    recurrent.size() + " predicates must hold infinitely often, but the limit is " + MOST);
         }
     }
 
