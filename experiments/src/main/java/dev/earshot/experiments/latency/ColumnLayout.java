@@ -355,8 +355,8 @@ final class ColumnLayout {
                 .orElseThrow(() -> new IllegalArgumentException(table.file().name() + " has no column '" + wanted + "'"
                         + Nearest.question(
                                 wanted,
-                                names.stream().map(CellNumberParser::shorten).toList())
-                        + "; its columns are "
+                                names.stream().map(CellNumberParser::shorten).toList(),
+                                "its columns are ")
                         + LabelMatcher.list(
                                 IntStream.range(0, width).mapToObj(this::label).toList())));
     }

@@ -135,8 +135,8 @@ final class DelayFileOptions {
             throw new IllegalArgumentException("'" + value + "' is neither a unit, such as ms or 500us, nor an option"
                     + Nearest.question(
                             value.split(" ", 2)[0],
-                            names().stream().skip(2).map(Name::word).toList())
-                    + "; the options are "
+                            names().stream().skip(2).map(Name::word).toList(),
+                            "the options are ")
                     + names().stream().skip(1).map(name -> name.example).collect(Collectors.joining(", ")));
         }
         return false;

@@ -161,7 +161,8 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
         return new IllegalArgumentException(options.file() + " has no place '" + word + "'"
                 + Nearest.question(
                         word,
-                        matrix.places().stream().map(CellNumberParser::shorten).toList())
-                + "; its places are " + LabelMatcher.list(matrix.places()));
+                        matrix.places().stream().map(CellNumberParser::shorten).toList(),
+                        "its places are ")
+                + LabelMatcher.list(matrix.places()));
     }
 }

@@ -124,7 +124,7 @@ class DelayListReaderTest {
             0¶70.5¶60.5                      :: ms :: 'skip 1' to leave it out, or 'skip 0'
             7¶-6                             :: ms :: d:2: '-6' is no delay
             seq,rtt¶1,7¶2,6¶Total,13         :: ms :: d:4: 'Total' is a statistic
-            seq,rtt¶1,7¶2,6                  :: ms, column rt :: no column 'rt'; did you mean rtt?; its columns are seq, rtt
+            seq,rtt¶1,7¶2,6                  :: ms, column rt :: no column 'rt'; did you mean rtt? Its columns are seq, rtt
             7¶"6¶5                           :: ms :: stray quote
             seq,rtt                          :: ms :: d has no numbers
             ¶                                :: ms :: d is empty

@@ -84,7 +84,7 @@ class DelayMatrixReaderTest {
             ,b,c,d¶a,7,2,9¶b,0,4,9¶c,6,0,9        :: ms :: name different places
             Delay in us¶0,7,2¶3,0,4¶5,6,0         :: ms :: says us, but the unit given is ms
             from,to,stat,ms¶a,b,min,4¶a,c,min,2¶a,b,max,7          :: ms :: d:4 has the same pair of places as line 2
-            ,fra,lon¶fra,0,7¶lon,3,0              :: ms, places fra lno fra :: no place 'lno'; did you mean lon?; its places are fra, lon
+            ,fra,lon¶fra,0,7¶lon,3,0              :: ms, places fra lno fra :: no place 'lno'; did you mean lon? Its places are fra, lon
             ,fra,lon¶fra,0,7¶lon,3,0              :: ms, places fra lon :: the option names 2 places for 3 processes
             0,7,2¶3,0,4¶5,6,0                     :: ms, column 1 :: the option 'column' is for a table with columns from and to
             """)

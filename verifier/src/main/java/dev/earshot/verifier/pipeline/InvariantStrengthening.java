@@ -151,7 +151,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             return new SystemProofs<>(stated, before, open, notes);
         }
         Optional<String> fault = malformed(lemmas)
-                .map(name -> '"' + name + "\" is no new claim about a state")
+                .map(name -> '"' + name + "\" is not a new claim about a state")
                 .or(() -> LemmaSampling.broken(stated, lemmas.claims()).stream()
                         .findFirst()
                         .map(name -> "a run breaks \"" + name + '"'));

@@ -151,9 +151,9 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         }
         SpecificationNotes.leftOut(model.subject().simplified(), model.system()).ifPresent(notes::add);
         if (stopped > 0) {
-            notes.add("the clock ended " + stopped + (stopped == 1 ? " check" : " checks")
-                    + " of the solver before the effort allowed was used, as this machine is slow: what is unknown"
-                    + " here may be decided on a faster one");
+            notes.add(stopped + (stopped == 1 ? " solver call" : " solver calls")
+                    + " timed out on this machine before using the whole budget; a faster machine may decide what is"
+                    + " unknown here");
         }
         if (!isPart && ProcessConstants.of(protocol).isStandard()) {
             notes.addAll(UnprovedConstructors.of(protocol.type()));

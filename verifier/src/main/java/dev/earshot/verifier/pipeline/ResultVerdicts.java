@@ -196,10 +196,9 @@ final class ResultVerdicts {
             return Optional.of(revocable(comparing.get()) + "claim Consensus.irrevocability() as well");
         }
         return !telling.isStated() && telling.areLiarsBounded() && proofs.get().claimsAgreement(proved::contains)
-                ? Optional.of(
-                        "the claims amount to agreement and irrevocability, but not in the words of Consensus, so a"
-                                + " process that lags is not told the result; add spec.allowTelling() to tell it, or"
-                                + " spec.forbidTelling() to confirm that")
+                ? Optional.of("the claims imply agreement and irrevocability, but do not use Consensus, so a process"
+                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
+                        + " spec.forbidTelling() to confirm that")
                 : Optional.empty();
     }
 

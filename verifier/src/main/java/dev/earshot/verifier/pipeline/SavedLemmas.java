@@ -151,8 +151,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
                 folder.get().write(stated.protocol, next);
                 return List.of(name + " is saved in " + folder.get().path().getFileName() + "; commit that folder");
             } catch (IOException e) {
-                return List.of(
-                        name + " is not saved, since " + folder.get().path() + " is no folder that can be written");
+                return List.of(name + " is not saved, since " + folder.get().path() + " is not a writable folder");
             }
         }
         parse();

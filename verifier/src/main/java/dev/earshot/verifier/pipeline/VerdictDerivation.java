@@ -301,7 +301,7 @@ final class VerdictDerivation {
             return new Verdict.Given(unproved, unproved.stream().anyMatch(this::isBroken));
         }
         if (!support.all().allMatch(each -> decision(each).isProved())) {
-            throw new AssertionError("an obligation that \"" + name + "\" rests on was passed over without a reason");
+            throw new AssertionError("an obligation that \"" + name + "\" rests on was skipped");
         }
         return unreached.contains(name)
                 ? unknown("the proof may be vacuous: no run of up to seven processes was found that reaches its start: "

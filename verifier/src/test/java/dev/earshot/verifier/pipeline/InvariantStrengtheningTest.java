@@ -108,8 +108,8 @@ class InvariantStrengtheningTest {
 
     @Test
     void a_lemma_with_the_name_of_a_claim_or_about_the_next_state_is_rejected() {
-        assertRejected(with("never fired", CALM), "\"never fired\" is no new claim about a state");
-        assertRejected(with("planted", SYSTEM.after(0, CALM)), "\"planted\" is no new claim about a state");
+        assertRejected(with("never fired", CALM), "\"never fired\" is not a new claim about a state");
+        assertRejected(with("planted", SYSTEM.after(0, CALM)), "\"planted\" is not a new claim about a state");
     }
 
     private static SystemProofs<Fuse> between(StateClaim<Fuse> stated, Term inferred) {

@@ -396,10 +396,9 @@ class ResultVerdictsTest {
         Report then = verify(advised);
 
         assertThat(notes(report))
-                .containsExactly(
-                        "the claims amount to agreement and irrevocability, but not in the words of Consensus, so a"
-                                + " process that lags is not told the result; add spec.allowTelling() to tell it, or"
-                                + " spec.forbidTelling() to confirm that");
+                .containsExactly("the claims imply agreement and irrevocability, but do not use Consensus, so a process"
+                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
+                        + " spec.forbidTelling() to confirm that");
         assertThat(then.exitCode()).isZero();
         assertThat(notes(then)).isEmpty();
         assertThat(advised.telling().isOn()).isTrue();
