@@ -179,6 +179,11 @@ final class Grounding {
         return List.copyOf(fixings);
     }
 
+    /** How many terms were written out, each with values for its variables. */
+    int instances() {
+        return done.size();
+    }
+
     /** All functions at all arguments that came up. */
     Map<Cell, Denotation> cells() {
         return cells;

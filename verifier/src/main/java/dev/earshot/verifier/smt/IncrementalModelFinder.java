@@ -3,6 +3,7 @@ package dev.earshot.verifier.smt;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Model;
+import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Z3Exception;
 import dev.earshot.specs.api.Internal;
@@ -17,6 +18,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.reduction.Flattening;
+import dev.earshot.verifier.smt.numbers.FractionThresholds;
 import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,12 +49,21 @@ public final class IncrementalModelFinder implements AutoCloseable {
      *
      * @param structure gives one that satisfies the formulas, if there is one; only until the next search
      * @param conflict else some of them that contradict each other, or all if the search was given up
+     * @param translated how many instances of terms were written out, which the effort does not count
      * @hidden
      */
-    public record Answer(Optional<Supplier<Structure>> structure, Set<Term> conflict, long effort, boolean isGivenUp) {}
+    public record Answer(
+            Optional<Supplier<Structure>> structure,
+            Set<Term> conflict,
+            long effort,
+            int translated,
+            boolean isGivenUp) {}
 
     /** Formulas that are no longer asked for slow the solver down, so it starts afresh after so many. */
     private static final int MOST_IDLE = 160;
+
+    /** More conflicts than a search has. */
+    private static final int NEVER = 1_000_000;
 
     private final Z3 z3;
     private final long units;
@@ -67,10 +78,15 @@ public final class IncrementalModelFinder implements AutoCloseable {
         this.standIns = LargeConstantSubstitutes.of(vocabulary);
         this.size = Terms.integer(n);
         Sequent near = standIns.nearer(vocabulary);
+        List<Labelled> evaluated = near.hypotheses().stream()
+                .map(it -> new Labelled(it.label(), FractionThresholds.evaluated(it.formula(), n)))
+                .toList();
         this.domains = new SearchDomains(
                 near,
-                new Flattening(near)
-                        .plain().hypotheses().stream().map(Labelled::formula).toList(),
+                new Flattening(new Sequent(near.name(), evaluated, near.goal()))
+                        .plain().hypotheses().stream()
+                                .map(it -> FractionThresholds.withoutConstants(it.formula(), n))
+                                .toList(),
                 n);
     }
 
@@ -89,7 +105,7 @@ public final class IncrementalModelFinder implements AutoCloseable {
     }
 
     /** The same with so many times the usual effort. */
-    public Answer refute(List<Term> formulas, Term goal, int times) {
+    public Answer refute(List<Term> formulas, Term goal, double times) {
         if (translated != null && translated.size() > formulas.size() + MOST_IDLE) {
             close();
         }
@@ -97,16 +113,16 @@ public final class IncrementalModelFinder implements AutoCloseable {
             translated = new Translated();
         }
         try {
-            return translated.refute(formulas, goal, times * units);
+            return translated.refute(formulas, goal, (long) (times * units));
         } catch (ArithmeticException | Z3Exception e) {
             // a sum exceeds the solver's integers, or it was cancelled
-            return givenUp(formulas, 0);
+            return givenUp(formulas, 0, 0);
         }
     }
 
-    private Answer givenUp(List<Term> formulas, long effort) {
+    private Answer givenUp(List<Term> formulas, long effort, int instances) {
         close();
-        return new Answer(Optional.empty(), Set.copyOf(formulas), effort, true);
+        return new Answer(Optional.empty(), Set.copyOf(formulas), effort, instances, true);
     }
 
     @Override
@@ -145,15 +161,20 @@ public final class IncrementalModelFinder implements AutoCloseable {
 
         Answer refute(List<Term> formulas, Term goal, long allowed) {
             List<BoolExpr> assumed = new ArrayList<>();
+            int before = grounding.instances();
             assumed.add(violations.computeIfAbsent(goal, it -> switchOf(grounding.violation(plain(it)))));
             formulas.forEach(each ->
                     assumed.add(switches.computeIfAbsent(each, it -> switchOf(grounding.proposition(plain(it))))));
-            Check check = z3.check(context, solver, context.mkParams(), allowed, assumed.toArray(BoolExpr[]::new));
+            Params params = context.mkParams();
+            // to simplify its clauses in each search takes Z3 up to a second, which its effort does not count
+            params.add("simplify.delay", NEVER);
+            Check check = z3.check(context, solver, params, allowed, assumed.toArray(BoolExpr[]::new));
             long effort = Math.max(0, check.effort() - spent);
             spent += effort;
+            int instances = grounding.instances() - before;
             return switch (check.verdict()) {
-                case UNKNOWN -> givenUp(formulas, effort);
-                case SATISFIABLE -> new Answer(Optional.of(this::structure), Set.of(), effort, false);
+                case UNKNOWN -> givenUp(formulas, effort, instances);
+                case SATISFIABLE -> new Answer(Optional.of(this::structure), Set.of(), effort, instances, false);
                 case UNSATISFIABLE -> {
                     Set<BoolExpr> core = new HashSet<>(Arrays.asList(solver.getUnsatCore()));
                     yield new Answer(
@@ -162,6 +183,7 @@ public final class IncrementalModelFinder implements AutoCloseable {
                                     .filter(it -> core.contains(switches.get(it)))
                                     .collect(Collectors.toSet()),
                             effort,
+                            instances,
                             false);
                 }
             };

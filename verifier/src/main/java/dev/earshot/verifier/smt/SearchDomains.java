@@ -15,6 +15,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.walk.TermMemo;
+import dev.earshot.verifier.smt.numbers.FractionThresholds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,7 +81,7 @@ final class SearchDomains {
             Rewriting.visit(hypothesis.formula(), this::division);
         }
         Rewriting.visit(sequent.goal().formula(), this::division);
-        plain.forEach(formula -> Rewriting.visit(formula, this::part));
+        plain.forEach(formula -> Rewriting.visit(FractionThresholds.withoutConstants(formula, LARGE), this::part));
         for (int count = 4; count >= 2 && isTooLarge(); count--) {
             narrowed = count;
         }
