@@ -1,10 +1,12 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.structure.EvaluationMeter;
+import dev.earshot.verifier.smt.IncrementalModelFinder;
 import java.util.function.BooleanSupplier;
 
 /**
  * Counts the work of a search in the solver's units of effort. Work in Java is charged at fixed prices, so that the
- * search ends at the same point on every machine.
+ * search ends at the same point on every machine. The prices make each kind of work take about as long for a unit.
  */
 final class InferenceBudget {
     /** Executing a round and evaluating the literals after it, for each process. */
@@ -16,7 +18,22 @@ final class InferenceBudget {
     /** The most for one search among blocks. */
     static final long AMONG_BLOCKS = 500_000;
 
+    /** Making the formula of a clause. */
+    static final long LEMMA = 300;
+
+    /** So many tests of a clause in a view cost one unit. */
+    static final int VIEWS_PER_UNIT = 6;
+
+    /** Writing out one instance of a term for the solver of a small group. */
+    private static final long INSTANCE = 30;
+
+    /** So many applications are evaluated for one unit. */
+    private static final long APPLICATIONS_PER_UNIT = 3;
+
     private static final long LEMMAS_GIVEN_UP = 100;
+
+    /** A goal that has given up more lemmas than these is making no progress. */
+    private static final int USUAL_SETBACKS = 8;
 
     /** Ends a search whose budget is spent, or that is cancelled. */
     static final class BudgetSpentException extends RuntimeException {
@@ -31,11 +48,23 @@ final class InferenceBudget {
     private final BooleanSupplier isCancelled;
     private long limit;
     private long spent;
+    private int setbacks;
+    private EvaluationMeter evaluations = new EvaluationMeter();
 
     InferenceBudget(long units, BooleanSupplier isCancelled) {
         this.units = units;
         this.limit = units;
         this.isCancelled = isCancelled;
+    }
+
+    /** The price of a question to the solver of a small group. */
+    static long question(IncrementalModelFinder.Answer answer) {
+        return QUESTION + INSTANCE * answer.translated() + answer.effort();
+    }
+
+    /** Charges for all that the meter counts. */
+    void include(EvaluationMeter meter) {
+        evaluations = meter;
     }
 
     /**
@@ -44,12 +73,14 @@ final class InferenceBudget {
      * @param share the most that it gets of the whole budget
      */
     void startGoal(double share) {
-        limit = Math.min(spent + (long) (share * units), units - Math.max(0, units - spent) / 4);
+        setbacks = 0;
+        limit = Math.min(spent() + (long) (share * units), units - Math.max(0, units - spent()) / 4);
     }
 
-    /** Charges for a lemma that is given up. A search that gives up dozens seldom succeeds, however cheap they were. */
+    /** Charges for a lemma that is given up, and more for each further one. A search that gives up many seldom succeeds. */
     void giveUpLemma() {
-        spend(units / LEMMAS_GIVEN_UP);
+        setbacks++;
+        spend(Math.max(1, setbacks - USUAL_SETBACKS + 1) * (units / LEMMAS_GIVEN_UP));
     }
 
     boolean isCancelled() {
@@ -57,7 +88,7 @@ final class InferenceBudget {
     }
 
     long spent() {
-        return spent;
+        return spent + evaluations.used() / APPLICATIONS_PER_UNIT;
     }
 
     /** Adds work that must not be interrupted. The next {@link #spend} notices whether it was too much. */
@@ -68,7 +99,7 @@ final class InferenceBudget {
     /** @throws BudgetSpentException if there are not so many units left */
     void spend(long more) {
         spent += more;
-        if (spent > limit || isCancelled()) {
+        if (spent() > limit || isCancelled()) {
             throw new BudgetSpentException();
         }
     }

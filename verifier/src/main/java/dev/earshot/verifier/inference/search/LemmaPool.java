@@ -59,7 +59,7 @@ final class LemmaPool {
     }
 
     CandidateLemma lemma(CandidateClause clause) {
-        budget.spend(InferenceBudget.STATE);
+        budget.spend(InferenceBudget.LEMMA);
         Term term = clause.term(grammar);
         return lemmas.computeIfAbsent(
                 CandidateClause.key(term), any -> new CandidateLemma(clause, term, clause.cost(grammar)));
@@ -96,6 +96,7 @@ final class LemmaPool {
     private BitSet excluded(CandidateLemma lemma) {
         return excluded.computeIfAbsent(lemma, any -> {
             List<LiteralValuation> views = examples.arbitrary();
+            budget.charge(views.size() / 2);
             BitSet bits = new BitSet();
             IntStream.range(0, views.size())
                     .filter(i -> lemma.excludes(views.subList(i, i + 1)))

@@ -56,7 +56,6 @@ final class ReachableStateSamples {
     private static final int USUAL_PHASE = 4;
 
     private static final int CHUNK = 64;
-    private static final int VIEWS_PER_UNIT = 16;
 
     /** Ends a search when a run breaks a claim, which no invariant can mend. */
     static final class Refuted extends RuntimeException {
@@ -155,7 +154,7 @@ final class ReachableStateSamples {
             return true;
         }
         for (int from = passed; from < all.size(); from += CHUNK) {
-            budget.charge(CHUNK / VIEWS_PER_UNIT);
+            budget.charge(CHUNK / InferenceBudget.VIEWS_PER_UNIT);
             List<LiteralValuation> chunk = all.subList(from, Math.min(all.size(), from + CHUNK));
             if (clause.excludes(chunk)) {
                 chunk.stream()
@@ -302,8 +301,6 @@ final class ReachableStateSamples {
                                         .index()))
                         .build();
                 List<LiteralValuation> seen = grammar.views(state);
-                // a state with collections has a view for each process and key
-                budget.charge(InferenceBudget.STATE * Math.max(0, seen.size() - n));
                 anyState = anyState == null ? state : anyState;
                 shape = (long) system.places().place(run.round()) * (n + 1)
                         + (system.assumptions().isEmpty()
