@@ -9,9 +9,10 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.EvaluationMeter;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.inference.groups.QuorumTable;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -36,6 +37,9 @@ public final class ClauseGrammar {
 
     /** Bounds the memory of the examples. */
     private static final int MOST_LITERALS = 3_000;
+
+    /** The work of making a test and looking it up. */
+    private static final int LOOK_UP = 40;
 
     /**
      * A test that is true, or false, where a part that it reads is absent.
@@ -66,6 +70,10 @@ public final class ClauseGrammar {
     public final List<Term> thresholds;
 
     public final PredicateMiner landmarks;
+
+    /** Counts the work of evaluating states and of making conjectures. */
+    public final EvaluationMeter work = new EvaluationMeter();
+
     final StateSlots slots;
     final List<KeySpace> spaces;
     final List<KeyedLocks.Lock> keyedLocks;
@@ -85,8 +93,9 @@ public final class ClauseGrammar {
     /** By the key of a test, whether it is negated, and its value where a part is absent. */
     private final Map<List<Object>, Integer> byTest = new HashMap<>();
 
+    private final Map<Term, String> keys = new HashMap<>();
     private final List<Integer> spacesOfFeatures = new ArrayList<>();
-    private final Map<List<Object>, int[]> leastCounts = new HashMap<>();
+    private final Map<List<Object>, QuorumTable> quorums = new HashMap<>();
 
     public ClauseGrammar(RoundSystem system, StateAccessPaths parts) {
         this.parts = parts;
@@ -214,8 +223,10 @@ public final class ClauseGrammar {
 
     /** The number of the literal for a test; -1 if there is none. */
     public int literal(Term test, boolean isNegated, boolean ifAbsent) {
+        work.spend(LOOK_UP);
         Term signed = isNegated ? Terms.not(test) : test;
-        return byTest.getOrDefault(List.of(CandidateClause.key(signed, P), ifAbsent), numbers.getOrDefault(signed, -1));
+        String key = keys.computeIfAbsent(signed, any -> CandidateClause.key(signed, P));
+        return byTest.getOrDefault(List.of(key, ifAbsent), numbers.getOrDefault(signed, -1));
     }
 
     /** The clauses that state one fact of one process, or of each of its keys: bounds, and what a round resets. */
@@ -245,9 +256,7 @@ public final class ClauseGrammar {
     public long properQuorums(int n, Map<String, Integer> values) {
         Structure.Builder group = Structure.of(n);
         parameters.forEach(it -> group.set(it, new Value.Int(values.getOrDefault(Vocabulary.fieldOf(it), 0))));
-        return IntStream.of(leastCounts(group.build()))
-                .filter(least -> least < n)
-                .count();
+        return quorums(group.build()).properQuorums();
     }
 
     private int feature(Term term) {
@@ -313,17 +322,7 @@ public final class ClauseGrammar {
         return new ViewEvaluator(this, state, shift).views();
     }
 
-    int[] leastCounts(Structure state) {
-        List<Object> group = new ArrayList<>(List.of(state.n()));
-        parameters.forEach(parameter -> group.add(state.valueOf(parameter, List.of())));
-        return leastCounts.computeIfAbsent(
-                group,
-                any -> thresholds.stream()
-                        .mapToInt(threshold -> IntStream.rangeClosed(0, state.n())
-                                .filter(count ->
-                                        Evaluator.holds(PredicateMiner.reached(threshold, Terms.integer(count)), state))
-                                .findFirst()
-                                .orElse(state.n() + 1))
-                        .toArray());
+    QuorumTable quorums(Structure state) {
+        return quorums.computeIfAbsent(QuorumTable.key(state, parameters), any -> new QuorumTable(thresholds, state));
     }
 }

@@ -151,8 +151,8 @@ public final class ClauseNamer {
             return Optional.empty();
         }
         Term rest = Terms.add(Terms.sub(order.argument(0), order.argument(1)), Terms.mul(factor, count));
-        if (Rewriting.contains(rest, count::equals)) {
-            // not linear in the count
+        if (quantified(rest).isPresent()) {
+            // not linear in the count, or a sum of several
             return Optional.empty();
         }
         String bound = text(lacking.apply(0), List.of()).replaceAll("(?<![.\\w])p\\.", "");

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.inference.groups.Thresholds;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -56,7 +57,7 @@ sealed interface Count {
         }
         return threshold.equals(PredicateMiner.ALL)
                 ? Terms.forAll(R, member)
-                : PredicateMiner.reached(threshold, Terms.count(R, member));
+                : Thresholds.reachedBy(threshold, R, member);
     }
 
     /**

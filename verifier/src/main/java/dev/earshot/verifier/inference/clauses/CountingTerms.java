@@ -5,10 +5,12 @@ import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.inference.groups.Thresholds;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
@@ -55,32 +57,61 @@ final class CountingTerms {
                 || (number instanceof Apply apply && apply.symbol() instanceof Function it && holders.contains(it));
     }
 
+    /** Whether a side of the comparison adds up the counts of different subgroups, as weighted votes do. */
+    static boolean isWeighted(Apply comparison) {
+        return comparison.arguments().stream()
+                .anyMatch(side -> side.operands(Operator.ADD).stream()
+                                .map(it -> it instanceof Apply product && product.is(Operator.MUL)
+                                        ? product.argument(1)
+                                        : it)
+                                .filter(Bind.class::isInstance)
+                                .map(it -> inSubgroup((Bind) it))
+                                .distinct()
+                                .count()
+                        > 1);
+    }
+
+    /** The placeholder for a count, with the tests that it makes of the position. */
+    private static Term inSubgroup(Bind count) {
+        List<Term> tests = count.body().operands(Operator.AND).stream()
+                .filter(it -> it.free().equals(Set.of(count.variable())))
+                .filter(it -> Rewriting.functions(it).contains(Function.POSITION))
+                .filter(it -> Rewriting.functions(it).stream()
+                        .allMatch(read -> read.equals(Function.POSITION)
+                                || (read.role() == Role.PARAMETER && !read.equals(Vocabulary.PHASE))))
+                .map(it -> Rewriting.substitute(it, count.variable(), CandidateClause.R))
+                .toList();
+        return tests.isEmpty() ? Thresholds.COUNT : Thresholds.countWhere(CandidateClause.R, Terms.and(tests));
+    }
+
     /**
-     * What a side of a comparison may be, with the placeholder for each count. A conditional gives a case for each
+     * What a side of a comparison may be, with a placeholder for each count. A conditional gives a case for each
      * branch, as in {@code isFast ? 3 * n / 4 : n / 2}. A case that reads any other number is left out.
+     *
+     * @param isWeighted whether each count keeps its subgroup
      */
-    List<Term> cases(Term side, Term placeholder) {
+    List<Term> cases(Term side, boolean isWeighted) {
         if (PredicateMiner.isConstant(side) && !Rewriting.functions(side).contains(Vocabulary.PHASE)) {
             return List.of(side);
         }
         if (isCount(side)) {
-            return List.of(placeholder);
+            return List.of(isWeighted && side instanceof Bind count ? inSubgroup(count) : Thresholds.COUNT);
         }
         if (side instanceof Apply choice && choice.is(Operator.ITE)) {
             return limited(ConditionalBranches.outcomes(side).stream()
                     .limit(MOST_CASES)
-                    .flatMap(it -> cases(it, placeholder).stream()));
+                    .flatMap(it -> cases(it, isWeighted).stream()));
         }
         if (side instanceof Apply product && product.is(Operator.MUL)) {
             return limited(
-                    cases(product.argument(1), placeholder).stream().map(it -> Terms.mul(product.argument(0), it)));
+                    cases(product.argument(1), isWeighted).stream().map(it -> Terms.mul(product.argument(0), it)));
         }
         if (!(side instanceof Apply sum && sum.is(Operator.ADD))) {
             return List.of();
         }
         List<Term> sums = List.of(Terms.integer(0));
         for (Term summand : sum.arguments()) {
-            List<Term> more = cases(summand, placeholder);
+            List<Term> more = cases(summand, isWeighted);
             sums = limited(sums.stream().flatMap(one -> more.stream().map(other -> Terms.add(one, other))));
         }
         return sums;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.clauses;
 
+import dev.earshot.verifier.inference.groups.QuorumTable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -26,8 +27,7 @@ public final class LiteralValuation {
     public final byte[] masks;
 
     final int n;
-    /** For each threshold, the least count that reaches it. */
-    final int[] leastCounts;
+    final QuorumTable quorums;
 
     /** The number of the space of its key. */
     final int space;
@@ -36,10 +36,10 @@ public final class LiteralValuation {
     /** The views of the same process at the keys that all processes have alike. Empty if the view has a key. */
     final List<LiteralValuation> atKeys = new ArrayList<>(0);
 
-    LiteralValuation(byte[] masks, int n, int[] leastCounts, int space, List<LiteralValuation> peers) {
+    LiteralValuation(byte[] masks, int n, QuorumTable quorums, int space, List<LiteralValuation> peers) {
         this.masks = masks;
         this.n = n;
-        this.leastCounts = leastCounts;
+        this.quorums = quorums;
         this.space = space;
         this.peers = peers;
     }
@@ -57,7 +57,7 @@ public final class LiteralValuation {
 
     /** Whether so many processes, which are given as bits, reach the threshold. */
     boolean reaches(int threshold, int processes) {
-        return Integer.bitCount(processes) >= leastCounts[threshold];
+        return quorums.reaches(threshold, processes);
     }
 
     /** The view in which all other literals are true, so that it contradicts only clauses of these. */
@@ -66,12 +66,12 @@ public final class LiteralValuation {
         for (int i = literals.nextClearBit(0); i < weaker.length; i = literals.nextClearBit(i + 1)) {
             weaker[i] = (byte) everyone();
         }
-        return new LiteralValuation(weaker, n, leastCounts, space, List.of());
+        return new LiteralValuation(weaker, n, quorums, space, List.of());
     }
 
     /** A hash that does not depend on the order of the processes. */
     public long fingerprint() {
-        long sum = Arrays.hashCode(leastCounts);
+        long sum = quorums.fingerprint();
         for (int q = 0; q < n; q++) {
             long hash = space + 2L;
             for (int i = 0; i < masks.length; i += Long.BYTES) {

@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.inference.groups.Thresholds;
 import dev.earshot.verifier.inference.roles.ProcessNumberings;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.RoundRelation;
@@ -32,11 +33,9 @@ import java.util.stream.Stream;
 
 /** What code and claims compare with, and invariants may therefore use: thresholds, phase numbers, coordinators. */
 public final class PredicateMiner {
-    /** Stands for the count in a threshold. */
-    private static final Var COUNT = Var.fresh("count", Sort.INT);
 
-    static final Term SOME = Terms.lt(Terms.integer(0), COUNT);
-    static final Term ALL = Terms.le(Terms.n(), COUNT);
+    static final Term SOME = Thresholds.SOME;
+    static final Term ALL = Thresholds.ALL;
 
     /** Of larger constants, small groups and short runs say nothing. */
     static final int LARGEST_CONSTANT = 40;
@@ -148,19 +147,14 @@ public final class PredicateMiner {
         return apply.is(Operator.EQ) || apply.is(Operator.LT) || apply.is(Operator.LE);
     }
 
-    /** That the count reaches the threshold. */
-    static Term reached(Term threshold, Term count) {
-        return Rewriting.substitute(threshold, COUNT, count);
-    }
-
     /** Of the messages that reach a threshold, some parameter bounds those that are altered. */
     private void withoutLiars(List<Function> parameters) {
         Map<Term, Set<Function>> ofMessages = new LinkedHashMap<>(ofSenders);
         if (!parameters.isEmpty()) {
             ofSenders.clear();
         }
-        ofMessages.forEach((threshold, read) ->
-                parameters.forEach(liars -> threshold(reached(threshold, Terms.add(COUNT, Terms.apply(liars))), read)));
+        ofMessages.forEach((threshold, read) -> parameters.forEach(liars ->
+                threshold(Thresholds.reachedAt(threshold, Terms.add(Thresholds.COUNT, Terms.apply(liars))), read)));
     }
 
     /** That the process had its turn before this one. */
@@ -222,8 +216,9 @@ public final class PredicateMiner {
             }
         }
         if (!apply.is(Operator.EQ)) {
-            for (Term left : counts.cases(apply.argument(0), COUNT)) {
-                for (Term right : counts.cases(apply.argument(1), COUNT)) {
+            boolean isWeighted = CountingTerms.isWeighted(apply);
+            for (Term left : counts.cases(apply.argument(0), isWeighted)) {
+                for (Term right : counts.cases(apply.argument(1), isWeighted)) {
                     Term shape = Terms.rebuild(apply.symbol(), List.of(left, right));
                     threshold(shape, Rewriting.functions(apply));
                     threshold(Terms.not(shape), Rewriting.functions(apply));
@@ -244,7 +239,7 @@ public final class PredicateMiner {
                 && isComparison(apply)
                 && isConstant(apply.argument(0))
                 && !isConstant(apply.argument(1))
-                && isSmall(apply)) {
+                && apply.arguments().stream().allMatch(PredicateMiner::hasSmallSummands)) {
             // n - f may be written with its summands in either order
             Term known = thresholds.stream()
                     .filter(it -> CandidateClause.key(it).equals(CandidateClause.key(apply)))
@@ -255,6 +250,14 @@ public final class PredicateMiner {
                 ofSenders.computeIfAbsent(known, any -> new HashSet<>()).addAll(read);
             }
         }
+    }
+
+    /** Factors and divisors may be large, as in 51 of 100. */
+    private static boolean hasSmallSummands(Term side) {
+        if (side instanceof Apply apply && apply.is(Operator.ADD)) {
+            return apply.arguments().stream().allMatch(PredicateMiner::hasSmallSummands);
+        }
+        return !(side instanceof Literal) || isSmall(side);
     }
 
     static boolean isSmall(Term term) {

@@ -3,8 +3,12 @@ package dev.earshot.verifier.inference.clauses;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
@@ -14,10 +18,12 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
+import dev.earshot.verifier.inference.groups.Thresholds;
 import dev.earshot.verifier.inference.roles.AgreedNumbers;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -25,6 +31,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +41,9 @@ import java.util.stream.Stream;
 
 /** The roles that the rounds give to the slots of a process p: values, the numbers that rank them, and conditions. */
 final class RoundHints {
+    /** A value with its ballot. */
+    record Vote(Slot value, Slot ballot) {}
+
     /** The slots that carry inputs around or are to be agreed on, and the initial values of some. */
     final List<Slot> values = new ArrayList<>();
 
@@ -62,17 +72,25 @@ final class RoundHints {
     /** The processes q among which may be counted: all, the honest ones, or a subgroup. */
     final List<Test> ranges = new ArrayList<>(List.of(Test.ALWAYS));
 
+    /** The subgroups of which a claim says that they have some process with a value. */
+    final Set<Test> claimedRanges = new LinkedHashSet<>();
+
     private static final int LARGE_GROUP = 120;
 
     private final ClauseGrammar grammar;
     private final Map<Term, Integer> leastInLargeGroup = new HashMap<>();
+    private final Map<Term, List<Test>> conditionsByValue = new HashMap<>();
+    private final Map<Test, List<Integer>> thresholdsByMember = new HashMap<>();
     private final AgreedNumbers agreed;
     private final Set<Function> sent = new HashSet<>();
+    private final Set<Function> claimed = new HashSet<>();
     private final Set<Function> guards = new HashSet<>();
 
     /** The fields to which a round assigns the most frequent value of a mailbox. */
     private final Set<Function> pluralities = new HashSet<>();
 
+    /** For each round, the fields that it sends. */
+    private final List<Set<Function>> messages = new ArrayList<>();
     /** For each round, the fields that it assigns. */
     private final List<Set<Function>> assigned = new ArrayList<>();
 
@@ -83,6 +101,7 @@ final class RoundHints {
         this.grammar = grammar;
         this.agreed = new AgreedNumbers(system);
         system.rounds().forEach(this::read);
+        system.functions().stream().filter(system::speaksOf).forEach(claimed::add);
         parts.all().forEach(part -> guards.addAll(Rewriting.functions(part.guard())));
         numbers.addAll(grammar.slots.pairs(P));
         grammar.slots.fields(P).forEach(this::classify);
@@ -98,6 +117,10 @@ final class RoundHints {
                 times.addAll(List.of(Test.of(test), Test.of(test).not()));
             }
         }
+        system.claims().stream()
+                .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE)
+                .flatMap(claim -> claim.at().stream())
+                .forEach(at -> Rewriting.visit(at.formula(), this::noticeWitness));
         grammar.landmarks.turns.forEach(turn -> pastTurns.add(Test.of(PredicateMiner.isPast(turn, Q))));
         if (system.speaksOf(Vocabulary.ALIVE)) {
             ranges.add(Test.of(Terms.apply(Vocabulary.ALIVE, Q)));
@@ -107,6 +130,45 @@ final class RoundHints {
                 .forEach(it -> leaders.add(Test.of(Terms.eq(P, it))));
     }
 
+    private void noticeWitness(Term part) {
+        if (part instanceof Bind some
+                && some.is(Binder.EXISTS)
+                && some.variables().size() == 1
+                && some.variable().sort() == Sort.PID) {
+            some.body().operands(Operator.AND).stream()
+                    .filter(it -> it.free().equals(Set.of(some.variable())))
+                    .map(it -> Rewriting.substitute(it, some.variable(), Q))
+                    .forEach(it -> claimedRanges.add(
+                            it instanceof Apply not && not.is(Operator.NOT)
+                                    ? Test.of(not.argument(0)).not()
+                                    : Test.of(it)));
+        }
+    }
+
+    /** The inputs, and the values that no round assigns. */
+    List<Slot> origins() {
+        return Stream.concat(
+                        inputs.stream(),
+                        values.stream()
+                                .filter(it ->
+                                        grammar.landmarks.writers(it.function()).isEmpty()))
+                .toList();
+    }
+
+    /** The values that are sent with a number of the kind of this ballot, as a leader's proposal is, each with that number. */
+    List<Vote> offersFor(Vote vote) {
+        return values.stream()
+                .filter(it -> it.keys().isEmpty() && !it.isKey() && isSent(it) && !it.equals(vote.value()))
+                .filter(it -> it.term().sort().equals(vote.value().term().sort()))
+                .flatMap(value -> numbers.stream()
+                        .filter(it -> it.keys().isEmpty() && mayPromise(it, vote.ballot()))
+                        .filter(it -> messages.stream()
+                                .anyMatch(all -> all.containsAll(List.of(it.function(), value.function()))
+                                        && !all.contains(vote.ballot().function())))
+                        .map(it -> new Vote(value, it)))
+                .toList();
+    }
+
     private void read(RoundRelation round) {
         Set<Function> sending = new HashSet<>(Rewriting.functions(round.sends()));
         round.message().map(term -> {
@@ -114,6 +176,7 @@ final class RoundHints {
             return term;
         });
         sent.addAll(sending);
+        messages.add(sending);
         Set<Function> written = new HashSet<>();
         for (Layout.Update update : round.updates()) {
             if (!update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments())))) {
@@ -199,6 +262,11 @@ final class RoundHints {
         return pluralities.contains(slot.function());
     }
 
+    /** Whether a claim speaks of it. */
+    boolean isClaimed(Slot slot) {
+        return claimed.contains(slot.function());
+    }
+
     boolean isSent(Slot slot) {
         return sent.contains(slot.function());
     }
@@ -213,6 +281,10 @@ final class RoundHints {
 
     /** The conditions under which the slot may mean something, from the weakest on. */
     List<Test> conditionsOf(Slot value) {
+        return conditionsByValue.computeIfAbsent(value.term(), any -> relatedConditions(value));
+    }
+
+    private List<Test> relatedConditions(Slot value) {
         List<Test> related = new ArrayList<>(List.of(value.isKey() ? Test.present(value) : Test.ALWAYS));
         if (!value.isKey()) {
             conditions.stream()
@@ -224,7 +296,7 @@ final class RoundHints {
                     .forEach(related::add);
             related.addAll(prefixes(value));
         }
-        return related;
+        return List.copyOf(related);
     }
 
     /** That the index of an element is below a field, such as the length of what is committed. */
@@ -285,7 +357,7 @@ final class RoundHints {
         }
         Structure group = Structure.of(LARGE_GROUP).build();
         return (int) IntStream.range(0, LARGE_GROUP)
-                .filter(count -> !Evaluator.holds(PredicateMiner.reached(threshold, Terms.integer(count)), group))
+                .filter(count -> !Evaluator.holds(Thresholds.reachedAt(threshold, Terms.integer(count)), group))
                 .count();
     }
 
@@ -294,6 +366,10 @@ final class RoundHints {
      * first, and then the lower ones: a step soon shows that a lemma says too little, and only a rare run that it says too much.
      */
     List<Integer> thresholds(Test member) {
+        return thresholdsByMember.computeIfAbsent(member, this::orderedThresholds);
+    }
+
+    private List<Integer> orderedThresholds(Test member) {
         Set<Function> tested = Rewriting.functions(member.term());
         Predicate<Function> isTested = it -> holdsValues(it)
                 ? tested.stream().anyMatch(this::holdsValues)
@@ -308,8 +384,10 @@ final class RoundHints {
 
     /** A guard with a threshold says that so many senders, or honest senders, passed the test. */
     List<Count> quorums(ConjectureList list, Test member) {
+        // where the liars are known, a count that includes them says too little, and only a large group shows that
+        List<Test> among = grammar.landmarks.hasLiars && ranges.size() > 1 ? ranges.subList(1, ranges.size()) : ranges;
         return thresholds(member).stream()
-                .flatMap(threshold -> ranges.stream().map(range -> list.quorum(threshold, range, member)))
+                .flatMap(threshold -> among.stream().map(range -> list.quorum(threshold, range, member)))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.clauses;
 
+import dev.earshot.verifier.inference.groups.QuorumTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -58,7 +59,7 @@ public final class SeparatingClauseFinder {
     private static final int LOOK_AHEAD = 1_000;
 
     /** So many tests of a clause in a view cost one unit of effort. */
-    private static final long TESTS_PER_UNIT = 10;
+    private static final long TESTS_PER_UNIT = 7;
 
     private final ClauseGrammar grammar;
     private final LongConsumer effort;
@@ -145,12 +146,13 @@ public final class SeparatingClauseFinder {
                 && (grammar.literals.get(literal).space() == space
                         || grammar.literals.get(literal).space() == LiteralValuation.NO_KEY);
         int[] bodies = distinct(Arrays.stream(slice).filter(isCountable));
-        List<int[]> groups =
-                Arrays.stream(examples).map(view -> view.leastCounts).distinct().toList();
-        Set<List<Integer>> seen = new HashSet<>();
+        List<QuorumTable> groups =
+                Arrays.stream(examples).map(view -> view.quorums).distinct().toList();
+        Set<List<BitSet>> seen = new HashSet<>();
         // of thresholds that agree in small groups, the code's is kept; "some" is the weakest, and comes last
         int[] thresholds = IntStream.concat(IntStream.range(2, grammar.thresholds.size()), IntStream.range(0, 2))
-                .filter(i -> seen.add(groups.stream().map(least -> least[i]).toList()))
+                .filter(i ->
+                        seen.add(groups.stream().map(group -> group.quorums(i)).toList()))
                 .sorted()
                 .boxed()
                 .sorted(Comparator.comparing(i -> grammar.thresholds.get(i).equals(PredicateMiner.SOME)))

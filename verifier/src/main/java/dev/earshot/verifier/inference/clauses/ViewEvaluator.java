@@ -10,6 +10,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.inference.groups.QuorumTable;
+import dev.earshot.verifier.inference.groups.SmallGroup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +23,14 @@ import java.util.stream.IntStream;
 
 /** Evaluates the literals of a grammar in one state: from each process, and from each process at each key that occurs. */
 final class ViewEvaluator {
+    /** Computing so many literals for one pair of processes is as much work as evaluating one application. */
+    private static final int LITERALS_PER_UNIT = 16;
+
     private final ClauseGrammar grammar;
     private final Structure state;
     private final UnaryOperator<Term> shift;
     private final int n;
-    private final int[] leastCounts;
+    private final QuorumTable quorums;
     private final Map<Var, Value> variables = new HashMap<>();
     private final List<Term> features;
     /** By feature, and by p * n + q. Those that speak of a key are for the key at hand. */
@@ -34,11 +39,14 @@ final class ViewEvaluator {
     /** @param shift moves a term to the moment that is meant */
     ViewEvaluator(ClauseGrammar grammar, Structure state, UnaryOperator<Term> shift) {
         this.grammar = grammar;
-        this.state = state;
+        this.state = state.toBuilder().metered(grammar.work).build();
         this.shift = shift;
         this.n = state.n();
-        this.leastCounts = grammar.leastCounts(state);
-        this.features = grammar.features.stream().map(shift).toList();
+        this.quorums = grammar.quorums(state);
+        this.features = grammar.features.stream()
+                .map(shift)
+                .map(SmallGroup.in(state)::weighed)
+                .toList();
         this.values = new long[features.size()][];
     }
 
@@ -86,11 +94,12 @@ final class ViewEvaluator {
                 values[i] = values(features.get(i));
             }
         }
+        grammar.work.spend((long) n * n * grammar.literals.size() / LITERALS_PER_UNIT);
         List<LiteralValuation> views = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             byte[] masks = others.apply(p).clone();
             fill(masks, p, space);
-            views.add(new LiteralValuation(masks, n, leastCounts, space, views));
+            views.add(new LiteralValuation(masks, n, quorums, space, views));
         }
         return views;
     }

@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
 import dev.earshot.verifier.inference.clauses.ClauseGrammar;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
+import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ final class CandidateLemma {
         /** Whether the state violates it; false if the state does not tell. */
         boolean isFalseIn(Structure state) {
             try {
-                return !Evaluator.holds(term(), state);
+                return !Evaluator.holds(SmallGroup.in(state).weighed(term()), state);
             } catch (IllegalArgumentException e) {
                 return false;
             }

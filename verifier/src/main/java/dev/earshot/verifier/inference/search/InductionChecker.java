@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.inference.clauses.InputCarryingFields;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
+import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.smt.IncrementalModelFinder;
 import dev.earshot.verifier.smt.Prover;
@@ -20,8 +21,7 @@ import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -29,9 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,13 +41,13 @@ final class InductionChecker implements AutoCloseable {
      * What the groups say of a goal.
      *
      * @param counterexample satisfies the lemmas and violates the goal; valid until the next question
-     * @param n the last group that was searched
+     * @param group the last one that was searched
      * @param needed the lemmas that were needed in the groups where the solver has finished
      * @param isCostly whether the solver gave up or took long, so that it is not worth asking again with each lemma left out
      */
     record Answer(
             Optional<Supplier<Structure>> counterexample,
-            int n,
+            SmallGroup group,
             List<CandidateLemma.AtPoint> needed,
             boolean isGivenUp,
             boolean isCostly) {
@@ -72,12 +72,22 @@ final class InductionChecker implements AutoCloseable {
     /** A long search has so many times the usual effort. */
     private static final int LONG = 3;
 
+    /** In a group that is too large for the solver, it finds a counterexample at once or not at all. */
+    private static final double SHORT = 0.25;
+
     private final InductionGoals goals;
     private final RoundSystem system;
     private final Prover prover;
     private final InferenceBudget budget;
     private final InputCarryingFields carried;
     private final List<Integer> groups;
+
+    /** They show what thresholds allow only in large groups. */
+    private final List<SmallGroup> weighted;
+
+    /** Those of them in which a goal has had a counterexample. Every goal is tried in these. */
+    private final Set<SmallGroup> telling = new LinkedHashSet<>();
+
     private final int least;
     private final Sequent vocabulary;
     /** How many values beyond the sentinels a carried integer may have. */
@@ -88,6 +98,7 @@ final class InductionChecker implements AutoCloseable {
 
     private final Map<List<Object>, IncrementalModelFinder> solvers = new HashMap<>();
     private final Map<List<Term>, List<Term>> fewValues = new HashMap<>();
+    private final Map<List<Object>, Term> weighed = new HashMap<>();
     private final Map<Function, Term> bounds = new HashMap<>();
     /** The smallest group in which the solver gave up. */
     private final Map<Segment, Integer> tooLarge = new HashMap<>();
@@ -96,12 +107,14 @@ final class InductionChecker implements AutoCloseable {
 
     /**
      * @param groups in which counterexamples are searched; every goal is tried in the first
+     * @param weighted in which a goal is tried before the prover gets it
      * @param least the smallest group that the constraints allow
      */
     InductionChecker(
             InductionGoals goals,
             Prover prover,
             List<Integer> groups,
+            List<SmallGroup> weighted,
             int least,
             InputCarryingFields carried,
             InferenceBudget budget) {
@@ -109,6 +122,7 @@ final class InductionChecker implements AutoCloseable {
         this.system = goals.system;
         this.prover = prover;
         this.groups = groups;
+        this.weighted = weighted;
         this.least = least;
         this.carried = carried;
         this.budget = budget;
@@ -130,31 +144,35 @@ final class InductionChecker implements AutoCloseable {
         return goal.overlooked.stream()
                 .filter(it -> assumed.stream().noneMatch(lemma -> lemma.isFalseIn(it)))
                 .findFirst()
-                .map(step -> new Answer(Optional.of(() -> step), step.n(), List.of(), false, false))
+                .map(step -> new Answer(Optional.of(() -> step), SmallGroup.in(step), List.of(), false, false))
                 .orElseGet(() -> check(goal, assumed, searched(goal)));
     }
 
     /** A group of three has most counterexamples of a larger one, and the solver soon finishes it. */
-    private Set<Integer> searched(ProofGraphNode goal) {
-        Set<Integer> sizes = new TreeSet<>(goal.furtherGroups);
-        sizes.add(groups.get(0));
+    private List<SmallGroup> searched(ProofGraphNode goal) {
+        Set<SmallGroup> searched = new LinkedHashSet<>(List.of(SmallGroup.of(groups.get(0))));
         if (groups.get(0) > SMALL && least <= SMALL && !goal.form.isInitial()) {
-            sizes.add(SMALL);
+            searched.add(SmallGroup.of(SMALL));
         }
-        return sizes;
+        searched.addAll(goal.furtherGroups);
+        searched.addAll(telling);
+        return searched.stream()
+                .sorted(Comparator.comparingInt(SmallGroup::size))
+                .toList();
     }
 
-    private Answer check(ProofGraphNode goal, List<CandidateLemma.AtPoint> assumed, Collection<Integer> among) {
+    private Answer check(ProofGraphNode goal, List<CandidateLemma.AtPoint> assumed, List<SmallGroup> among) {
         GoalForm form = goal.form;
         Set<Term> needed = new HashSet<>();
         boolean isGivenUp = false;
         boolean isCostly = false;
-        for (int n : among) {
-            IncrementalModelFinder.Answer answer = search(form, assumed, n, times(goal, n));
+        for (SmallGroup group : among) {
+            int n = group.size();
+            IncrementalModelFinder.Answer answer = search(form, assumed, group, times(goal, n));
             if (answer.structure().isPresent()) {
                 return new Answer(
-                        Optional.of(() -> total(answer.structure().get().get(), state(form.atEnd()))),
-                        n,
+                        Optional.of(() -> total(answer.structure().get().get(), group, state(form.atEnd()))),
+                        group,
                         List.of(),
                         false,
                         false);
@@ -168,27 +186,30 @@ final class InductionChecker implements AutoCloseable {
         }
         return new Answer(
                 Optional.empty(),
-                Collections.max(among),
+                among.get(among.size() - 1),
                 assumed.stream().filter(it -> needed.contains(it.term())).toList(),
                 isGivenUp,
                 isCostly);
     }
 
     /** How many times its usual effort the solver gets. Once it has given up, the prover is the better one to ask. */
-    private int times(ProofGraphNode goal, int n) {
+    private double times(ProofGraphNode goal, int n) {
         boolean mayFinish = n <= SMALL + 1 && n < tooLarge.getOrDefault(Segment.of(goal.form), n + 1);
-        return mayFinish || (goal.isHard && n == groups.get(0)) ? LONG : 1;
+        if (mayFinish || (goal.isHard && n == groups.get(0))) {
+            return LONG;
+        }
+        return n > SMALL && n >= tooLarge.getOrDefault(Segment.of(goal.form), n + 1) ? SHORT : 1;
     }
 
     private IncrementalModelFinder.Answer search(
-            GoalForm form, List<CandidateLemma.AtPoint> assumed, int n, int times) {
+            GoalForm form, List<CandidateLemma.AtPoint> assumed, SmallGroup group, double times) {
         Set<Term> formulas = new LinkedHashSet<>(form.premises());
         assumed.forEach(each -> formulas.add(each.term()));
-        if (groups.contains(n) && !form.isInitial()) {
+        if (groups.contains(group.size()) && !form.isInitial()) {
             formulas.addAll(fewValues(form.premises()));
         }
         List<IncrementalModelFinder.Answer> earlier =
-                fruitless.computeIfAbsent(List.of(form.goal(), n), any -> new ArrayList<>());
+                fruitless.computeIfAbsent(List.of(form.goal(), group), any -> new ArrayList<>());
         for (IncrementalModelFinder.Answer each : earlier) {
             boolean isWorthRepeating = times > 1 && each.effort() < COSTLY / 2;
             if (formulas.containsAll(each.conflict())
@@ -197,7 +218,7 @@ final class InductionChecker implements AutoCloseable {
                 return each;
             }
         }
-        IncrementalModelFinder.Answer answer = ask(Segment.of(form), n, List.copyOf(formulas), form.goal(), times);
+        IncrementalModelFinder.Answer answer = ask(Segment.of(form), group, List.copyOf(formulas), form.goal(), times);
         if (answer.structure().isEmpty()) {
             earlier.add(answer);
         }
@@ -205,28 +226,31 @@ final class InductionChecker implements AutoCloseable {
     }
 
     /**
-     * Searches a run of n processes that ends where the goal is false.
+     * Searches a run that ends where the goal is false.
      *
      * @param run the formulas that say what a run is
      * @param moments each moves a term to a state that the model is to have
      */
-    Answer againstRun(int n, List<Term> run, Term goal, List<UnaryOperator<Term>> moments) {
+    Answer againstRun(SmallGroup group, List<Term> run, Term goal, List<UnaryOperator<Term>> moments) {
         List<Term> formulas = new ArrayList<>(run);
         formulas.addAll(fewValues(run));
-        IncrementalModelFinder.Answer answer = ask(new Segment(GoalForm.START, true), n, formulas, goal, 2);
+        IncrementalModelFinder.Answer answer = ask(new Segment(GoalForm.START, true), group, formulas, goal, 2);
         List<Function> later =
                 moments.stream().flatMap(it -> state(it).stream()).toList();
         return new Answer(
-                answer.structure().map(it -> () -> total(it.get(), later)),
-                n,
+                answer.structure().map(it -> () -> total(it.get(), group, later)),
+                group,
                 List.of(),
                 answer.isGivenUp(),
-                answer.effort() * n > COSTLY);
+                answer.effort() * group.size() > COSTLY);
     }
 
-    /** The group in which to look for a run, if a goal has a counterexample among n. */
-    int forRuns(int n) {
-        return groups.get(0) <= SMALL + 1 && n <= groups.get(0) ? groups.get(0) : Math.max(n, SMALL);
+    /** The group in which to look for a run, if a goal has a counterexample in this one. */
+    SmallGroup forRuns(SmallGroup failing) {
+        int n = failing.size();
+        return failing.isWeighted()
+                ? failing
+                : SmallGroup.of(groups.get(0) <= SMALL + 1 && n <= groups.get(0) ? groups.get(0) : Math.max(n, SMALL));
     }
 
     /** That the carried integers of the premises have few values. */
@@ -239,31 +263,48 @@ final class InductionChecker implements AutoCloseable {
                         .toList());
     }
 
-    private IncrementalModelFinder.Answer ask(Segment segment, int n, List<Term> formulas, Term goal, int times) {
-        IncrementalModelFinder.Answer answer = solvers.computeIfAbsent(
-                        List.of(segment, n), any -> IncrementalModelFinder.of(prover, n, vocabulary))
-                .refute(formulas, goal, times);
-        budget.spend(InferenceBudget.QUESTION + answer.effort());
-        return answer;
+    private IncrementalModelFinder.Answer ask(
+            Segment segment, SmallGroup group, List<Term> formulas, Term goal, double times) {
+        IncrementalModelFinder solver = solvers.computeIfAbsent(
+                List.of(segment, group), any -> IncrementalModelFinder.of(prover, group.size(), vocabulary));
+        List<Term> given = Stream.concat(formulas.stream().map(it -> weighed(it, group)), group.premises().stream())
+                .toList();
+        IncrementalModelFinder.Answer answer = solver.refute(given, weighed(goal, group), times);
+        budget.spend(InferenceBudget.question(answer));
+        Set<Term> conflict = formulas.stream()
+                .filter(it -> answer.conflict().contains(weighed(it, group)))
+                .collect(Collectors.toSet());
+        return new IncrementalModelFinder.Answer(
+                answer.structure(), conflict, answer.effort(), answer.translated(), answer.isGivenUp());
+    }
+
+    private Term weighed(Term formula, SmallGroup group) {
+        return group.isWeighted()
+                ? weighed.computeIfAbsent(List.of(formula, group), any -> group.weighed(formula))
+                : formula;
     }
 
     /**
-     * Whether a group below the first has a counterexample to the goal with its lemmas; it is searched from now on. Such
+     * Whether a group below the first, or one with weights, has a counterexample to the goal with its lemmas; it is searched from now on. Such
      * groups cost less than a proof that fails.
      */
     boolean failsInSmallerGroup(ProofGraphNode goal) {
-        return groups.get(0) > SMALL
-                && (!goal.support.isEmpty() || goal.isCostly)
-                && failsIn(goal, IntStream.rangeClosed(least, SMALL).boxed());
+        if (goal.support.isEmpty() && !goal.isCostly) {
+            return false;
+        }
+        return (groups.get(0) > SMALL
+                        && failsIn(goal, IntStream.rangeClosed(least, SMALL).boxed()))
+                || failsWithWeights(goal);
     }
 
     /** As {@link #failsInSmallerGroup}, for all small groups. Where the solver has given up, it gets a second look. */
     boolean failsInAnotherGroup(ProofGraphNode goal) {
         Segment segment = Segment.of(goal.form);
         if (failsIn(
-                goal,
-                Stream.concat(IntStream.rangeClosed(least, 2).boxed(), groups.stream())
-                        .filter(n -> n <= tooLarge.getOrDefault(segment, n)))) {
+                        goal,
+                        Stream.concat(IntStream.rangeClosed(least, 2).boxed(), groups.stream())
+                                .filter(n -> n <= tooLarge.getOrDefault(segment, n)))
+                || failsWithWeights(goal)) {
             return true;
         }
         if (goal.isHard || !check(goal, goal.assumed()).isGivenUp()) {
@@ -279,13 +320,23 @@ final class InductionChecker implements AutoCloseable {
     }
 
     private boolean failsIn(ProofGraphNode goal, Stream<Integer> sizes) {
-        for (int n : sizes.toList()) {
-            if (!searched(goal).contains(n)
-                    && check(goal, goal.assumed(), List.of(n)).counterexample().isPresent()) {
-                return goal.furtherGroups.add(n);
-            }
-        }
-        return false;
+        return sizes.map(SmallGroup::of)
+                .filter(it -> !searched(goal).contains(it) && failsIn(goal, it))
+                .findFirst()
+                .map(goal.furtherGroups::add)
+                .orElse(false);
+    }
+
+    private boolean failsWithWeights(ProofGraphNode goal) {
+        // a goal may have got its lemmas before the group was known to be telling
+        Optional<SmallGroup> failing =
+                weighted.stream().filter(it -> failsIn(goal, it)).findFirst();
+        failing.ifPresent(telling::add);
+        return failing.isPresent();
+    }
+
+    private boolean failsIn(ProofGraphNode goal, SmallGroup group) {
+        return check(goal, goal.assumed(), List.of(group)).counterexample().isPresent();
     }
 
     /** Whether a goal about one round has a counterexample among blocks, so that no attempt can prove it. */
@@ -300,7 +351,7 @@ final class InductionChecker implements AutoCloseable {
     }
 
     /** Gives values to what the question did not speak of: at its start, and in these later states. */
-    private Structure total(Structure partial, List<Function> later) {
+    private Structure total(Structure partial, SmallGroup group, List<Function> later) {
         budget.spend(InferenceBudget.QUESTION);
         List<Function> functions = new ArrayList<>(system.parameters());
         functions.addAll(List.of(Vocabulary.PHASE, Vocabulary.COORDINATOR, Vocabulary.ALIVE, Function.NUMBER));
@@ -308,6 +359,7 @@ final class InductionChecker implements AutoCloseable {
         functions.addAll(later);
         Structure.Builder builder = partial.toBuilder();
         functions.forEach(function -> builder.otherwise(function, Value.defaultOf(function.result())));
+        group.mark(builder);
         return builder.build();
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -195,6 +196,13 @@ final class InductionGoals {
                     formulas.add(way.single.goal());
                 });
         return formulas;
+    }
+
+    /** Whether a process may stand for a block of any size: there are no parameters, and no process has a place. */
+    boolean treatsProcessesAlike() {
+        return system.parameters().isEmpty()
+                && Rewriting.functions(Terms.and(List.copyOf(vocabulary()))).stream()
+                        .noneMatch(it -> it.role() == Role.RING || it.equals(Function.NUMBER));
     }
 
     /** The sequent that the goal follows from the lemmas. */

@@ -11,6 +11,8 @@ import dev.earshot.verifier.inference.clauses.ClauseGrammar;
 import dev.earshot.verifier.inference.clauses.ConjectureGenerator;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.inference.clauses.StateAccessPaths;
+import dev.earshot.verifier.inference.groups.SmallGroup;
+import dev.earshot.verifier.inference.groups.WeightedGroups;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
@@ -179,16 +181,26 @@ public final class InvariantSearch {
         InferenceBudget budget = new InferenceBudget(effort, prover::isCancelled);
         StateAccessPaths parts = new StateAccessPaths(protocol, system);
         ClauseGrammar grammar = DeepStack.call(() -> new ClauseGrammar(system, parts));
+        budget.include(grammar.work);
         Map<Integer, List<Protocol<P>>> made = new HashMap<>();
         IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
-        List<Integer> groups = groups(session, among, grammar);
-        FieldCones cones = new FieldCones(system, parts);
-        ReachableStateSamples examples = new ReachableStateSamples(system, grammar, grammar.over(cones.live()), budget);
-        sampledGroups(groups, grammar).forEach(n -> examples.include(n, among.apply(n)));
         InductionGoals goals = new InductionGoals(system.unguided());
         int least = session.groups().least();
+        List<Integer> sampled = groups(session, among, grammar);
+        boolean mayWeigh = least <= FIRST_GROUP && !sampled.isEmpty() && goals.treatsProcessesAlike();
+        // weights show more than a fifth process, and for less effort
+        List<Integer> groups = mayWeigh && sampled.get(0) > FIRST_GROUP + 1 && sampled.get(1) == FIRST_GROUP
+                ? List.of(FIRST_GROUP, FIRST_GROUP + 1)
+                : sampled;
+        List<SmallGroup> weighted = mayWeigh
+                ? WeightedGroups.besides(
+                        List.of(SmallGroup.of(FIRST_GROUP), SmallGroup.of(groups.get(0))), grammar.thresholds)
+                : List.of();
+        FieldCones cones = new FieldCones(system, parts);
+        ReachableStateSamples examples = new ReachableStateSamples(system, grammar, grammar.over(cones.live()), budget);
+        sampledGroups(sampled, grammar).forEach(n -> examples.include(n, among.apply(n)));
         try (InductionChecker induction =
-                new InductionChecker(goals, prover, groups, least, grammar.landmarks.carried, budget)) {
+                new InductionChecker(goals, prover, groups, weighted, least, grammar.landmarks.carried, budget)) {
             GoalProver forAll = new GoalProver(goals, prover, session.memory(), least, budget);
             LemmaPool pool = new LemmaPool(
                     grammar, new ConjectureGenerator(system, parts, grammar), goals.points, examples, budget);

@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.clauses.ClauseGrammar;
+import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.obligation.ComposedPhase;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.RoundLayout;
@@ -41,7 +42,7 @@ final class LemmaRefuter {
     private final List<Term> start = new ArrayList<>();
     private final Set<List<Object>> asked = new HashSet<>();
     /** By group. Runs as long as one that was too hard for the solver are not asked for again. */
-    private final Map<Integer, Integer> mostPhases = new HashMap<>();
+    private final Map<SmallGroup, Integer> mostPhases = new HashMap<>();
 
     LemmaRefuter(
             RoundSystem system, ClauseGrammar grammar, InductionChecker induction, ReachableStateSamples examples) {
@@ -62,34 +63,34 @@ final class LemmaRefuter {
     /**
      * Whether a run was found that breaks the lemma. The solver is asked once for each lemma and group.
      *
-     * @param failing the size of a group in which the lemma is not inductive
+     * @param failing a group in which the lemma is not inductive
      */
-    boolean refutes(CandidateLemma.AtPoint lemma, int failing) {
-        int n = induction.forRuns(failing);
-        if (lemma.point() >= system.rounds().size() || !asked.add(List.of(lemma, n))) {
+    boolean refutes(CandidateLemma.AtPoint lemma, SmallGroup failing) {
+        SmallGroup group = induction.forRuns(failing);
+        if (lemma.point() >= system.rounds().size() || !asked.add(List.of(lemma, group))) {
             return false;
         }
-        for (int phases = FEWEST_PHASES; phases <= mostPhases.getOrDefault(n, MOST_PHASES); phases++) {
-            if (refutes(lemma, n, phases)) {
+        for (int phases = FEWEST_PHASES; phases <= mostPhases.getOrDefault(group, MOST_PHASES); phases++) {
+            if (refutes(lemma, group, phases)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean refutes(CandidateLemma.AtPoint lemma, int n, int phases) {
+    private boolean refutes(CandidateLemma.AtPoint lemma, SmallGroup group, int phases) {
         List<Integer> steps = IntStream.rangeClosed(0, places.round(phases, lemma.point()))
                 .filter(step -> places.place(step) == lemma.point())
                 .boxed()
                 .toList();
         List<UnaryOperator<Term>> moments = steps.stream().map(this::moment).toList();
         InductionChecker.Answer answer = induction.againstRun(
-                n,
+                group,
                 formulas.computeIfAbsent(steps.get(steps.size() - 1), this::runOf),
                 Terms.and(moments.stream().map(it -> it.apply(lemma.term())).toList()),
                 moments);
         if (answer.isGivenUp() || (answer.isCostly() && phases > FEWEST_PHASES)) {
-            mostPhases.put(n, phases - 1);
+            mostPhases.put(group, phases - 1);
         }
         answer.counterexample().ifPresent(found -> {
             Structure model = found.get();

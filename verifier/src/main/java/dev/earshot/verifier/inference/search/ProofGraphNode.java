@@ -1,6 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.obligation.ProofObligation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ final class ProofGraphNode {
     /** What it establishes; nothing if it is an obligation of the author's. */
     final Optional<CandidateLemma.AtPoint> keeps;
     /** The groups besides the first in which it has had a counterexample. */
-    final Set<Integer> furtherGroups = new LinkedHashSet<>();
+    final Set<SmallGroup> furtherGroups = new LinkedHashSet<>();
     /** Lemmas from which small groups follow it, and the prover does not. */
     final Set<CandidateLemma> unhelpful = new HashSet<>();
 

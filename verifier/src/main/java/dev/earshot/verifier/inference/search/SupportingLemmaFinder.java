@@ -87,9 +87,7 @@ final class SupportingLemmaFinder {
             known = joined(free, likely.get());
             answer = induction.check(goal, known);
         }
-        if (answer.counterexample().isPresent()
-                && !goal.isClaimed()
-                && refuter.refutes(goal.keeps.orElseThrow(), answer.n())) {
+        if (answer.counterexample().isPresent() && isFalse(goal, answer)) {
             return Optional.empty();
         }
         if (answer.counterexample().isPresent() && examples.isOfPhaseStart(goal.form.round())) {
@@ -109,7 +107,8 @@ final class SupportingLemmaFinder {
             chosen = attempt.choice();
             answer = chosen.isEmpty() ? answer : induction.check(goal, joined(known, chosen));
             while (answer.counterexample().isPresent()) {
-                if (!attempt.excludes(answer.counterexample().get().get())) {
+                if ((answer.group().isWeighted() && isFalse(goal, answer))
+                        || !attempt.excludes(answer.counterexample().get().get())) {
                     return Optional.empty();
                 }
                 chosen = attempt.choice();
@@ -127,6 +126,11 @@ final class SupportingLemmaFinder {
         List<CandidateLemma.AtPoint> sure =
                 answer.needed().stream().filter(free::contains).toList();
         return sufficient(goal, joined(sure, chosen), joined(known, chosen)).or(() -> support(goal, free, likely));
+    }
+
+    /** Whether a run breaks the lemma of a goal that has this counterexample. */
+    private boolean isFalse(ProofGraphNode goal, InductionChecker.Answer failure) {
+        return !goal.isClaimed() && refuter.refutes(goal.keeps.orElseThrow(), failure.group());
     }
 
     /**

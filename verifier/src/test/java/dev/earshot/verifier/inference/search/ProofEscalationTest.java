@@ -55,7 +55,7 @@ class ProofEscalationTest {
                 .isTrue();
 
         try (InductionChecker induction =
-                new InductionChecker(goals, prover, List.of(3), 1, grammar.landmarks.carried, budget)) {
+                new InductionChecker(goals, prover, List.of(3), List.of(), 1, grammar.landmarks.carried, budget)) {
             new ProofEscalation(induction, forAll, pool, false, (done, total, task) -> {})
                     .dropUnused(agreement, Set.of(), lemma -> List.of());
         }

@@ -1,0 +1,60 @@
+package dev.earshot.verifier.inference.groups;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.List;
+
+/**
+ * A threshold is a formula which says that a set of processes is large. Most speak of its size, as {@code n < 2 * COUNT}
+ * does. One with weighted votes counts its members in several subgroups.
+ */
+public final class Thresholds {
+    /** Stands for the size of the set. */
+    public static final Var COUNT = Var.fresh("count", Sort.INT);
+
+    public static final Term SOME = Terms.lt(Terms.integer(0), COUNT);
+    public static final Term ALL = Terms.le(Terms.n(), COUNT);
+
+    /** Stands for membership in the set. */
+    static final Function MEMBER = Function.of("member", List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
+
+    private Thresholds() {}
+
+    /** Stands for the number of the members of the set that pass a test. */
+    public static Term countWhere(Var process, Term test) {
+        return Terms.count(process, Terms.and(Terms.apply(MEMBER, process), test));
+    }
+
+    /** That the processes with a property reach the threshold. */
+    public static Term reachedBy(Term threshold, Var process, Term member) {
+        if (threshold.equals(COUNT)) {
+            return Terms.count(process, member);
+        }
+        if (threshold instanceof Bind count) {
+            Term inSubgroup = Rewriting.replace(
+                    Rewriting.instantiate(count, List.of(process)),
+                    (function, at) -> function.equals(MEMBER) ? Literal.TRUE : Terms.apply(function, at));
+            return Terms.count(process, Terms.and(inSubgroup, member));
+        }
+        return threshold instanceof Apply apply
+                ? Terms.rebuild(
+                        apply.symbol(),
+                        apply.arguments().stream()
+                                .map(it -> reachedBy(it, process, member))
+                                .toList())
+                : threshold;
+    }
+
+    /** That a set of this size reaches a threshold which speaks of nothing but its size. */
+    public static Term reachedAt(Term threshold, Term count) {
+        return Rewriting.substitute(threshold, COUNT, count);
+    }
+}
