@@ -25,7 +25,7 @@ final class ProofEscalation {
     private final LemmaPool pool;
     private final InvariantSearchListener progress;
 
-    /** With altered messages, a composed proof that is not found soon is seldom found later. */
+    /** With altered messages, a composed proof or counterexample that is not found soon is seldom found later. */
     private final boolean hasLiars;
 
     /** Once one goal has been cut, the lemmas between the rounds are there, and to cut another costs little. */
@@ -72,7 +72,13 @@ final class ProofEscalation {
         Attempt first = goal.support.stream().anyMatch(CandidateLemma.AtPoint::speaksOfKeys)
                 ? Attempt.PERSISTENT
                 : Attempt.GLANCE;
-        if (isProved(goal, lean, first) || isReopened(goal, induction.failsInAnotherGroup(goal))) {
+        if (isProved(goal, lean, first)) {
+            return true;
+        }
+        if (hasLiars && goal.form.hearsInSeveralRounds()) {
+            return cut(goal);
+        }
+        if (isReopened(goal, induction.failsInAnotherGroup(goal))) {
             return true;
         }
         if (hasCut && goal.form.hearsInSeveralRounds()) {
@@ -91,7 +97,7 @@ final class ProofEscalation {
     /** The other strategies seldom follow several rounds, and take long to fail. */
     private boolean proveSeveralRounds(ProofGraphNode goal, List<CandidateLemma.AtPoint> lean) {
         goal.perhaps = List.of();
-        return (!hasLiars && isProved(goal, lean, Attempt.PERSISTENT)) || cut(goal);
+        return isProved(goal, lean, Attempt.PERSISTENT) || cut(goal);
     }
 
     private boolean proveOneRound(ProofGraphNode goal, List<CandidateLemma.AtPoint> lean) {
