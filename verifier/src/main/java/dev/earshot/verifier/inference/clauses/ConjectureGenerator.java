@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,6 +49,7 @@ public final class ConjectureGenerator {
                 }
             }
             votes.ballots(value);
+            originsInSubgroups(list, value);
             owners(list, value);
             turns(list, value);
         }
@@ -82,10 +84,11 @@ public final class ConjectureGenerator {
         int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
         for (Slot input : hints.inputs) {
             if (input.term().sort().equals(value.term().sort())) {
-                list.implies(
-                        List.of(condition, Test.present(value)),
-                        list.quorum(some, Test.ALWAYS, Test.held(value, input)));
-                if (grammar.landmarks.hasLiars) {
+                if (!grammar.landmarks.hasLiars) {
+                    list.implies(
+                            List.of(condition, Test.present(value)),
+                            list.quorum(some, Test.ALWAYS, Test.held(value, input)));
+                } else {
                     list.implies(
                             List.of(
                                     condition,
@@ -94,6 +97,26 @@ public final class ConjectureGenerator {
                             list.quorum(
                                     some, Test.ALWAYS, Test.same(input, input).not()));
                 }
+            }
+        }
+    }
+
+    /** A value is a sentinel, or the input of some process of a subgroup, such as the sender of a broadcast. */
+    private void originsInSubgroups(ConjectureList list, Slot value) {
+        int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
+        List<Test> premises = new ArrayList<>(hints.conditionsOf(value));
+        if (value.term().sort() == Sort.INT) {
+            grammar.landmarks
+                    .carried
+                    .sentinels()
+                    .forEach(it ->
+                            premises.add(Test.of(Terms.eq(value.term(), it)).not()));
+        }
+        for (Slot source : hints.origins()) {
+            for (Test range :
+                    source.term().sort().equals(value.term().sort()) ? hints.claimedRanges : List.<Test>of()) {
+                premises.forEach(premise -> list.implies(
+                        List.of(premise, Test.present(value)), list.quorum(some, range, Test.held(value, source))));
             }
         }
     }

@@ -3,10 +3,15 @@ package dev.earshot.verifier.inference.clauses;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
+import dev.earshot.verifier.inference.clauses.RoundHints.Vote;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,9 +24,13 @@ import java.util.stream.Stream;
  * x than q decided, more than n/2 processes have a larger timestamp than p.
  */
 final class VoteConjectures {
+    /** A proposal or a vote, and the test whether p has one. */
+    private record Offer(Test isMade, Slot value, Slot ballot) {}
+
     private final RoundHints hints;
     private final StateAccessPaths parts;
     private final ConjectureList list;
+    private final Map<Vote, List<Offer>> offers = new HashMap<>();
 
     VoteConjectures(RoundHints hints, StateAccessPaths parts, ConjectureList list) {
         this.hints = hints;
@@ -90,6 +99,14 @@ final class VoteConjectures {
             }
         }
         waysToDecide(value, condition, chosen, ballot, differs);
+        for (Offer offer : hints.isClaimed(value) ? offers(new Vote(chosen, ballot)) : List.<Offer>of()) {
+            quorums(
+                    List.of(
+                            condition.ofQ(),
+                            offer.isMade(),
+                            Test.same(offer.value(), value).not()),
+                    Test.below(offer.ballot(), ballot));
+        }
     }
 
     private Count ahead(int threshold, Slot value, Slot chosen, Slot ballot) {
@@ -159,6 +176,7 @@ final class VoteConjectures {
             promises(value, ballot);
             if (hints.isSent(value)) {
                 shared(value, ballot);
+                offered(new Vote(value, ballot));
             }
         }
     }
@@ -181,18 +199,64 @@ final class VoteConjectures {
     /** A quorum has promised the ballot of a vote. If a later vote differs, a quorum has left that ballot without voting. */
     private void promises(Slot value, Slot ballot) {
         Test voted = hints.hasMoved(ballot);
-        for (Slot promised : hints.numbers) {
-            if (!hints.mayPromise(promised, ballot)) {
-                continue;
-            }
+        for (Slot promised : promisesOf(ballot)) {
             quorums(List.of(voted), Test.atMost(ballot, promised));
-            int beyond = list.surely(Test.below(ballot, promised));
-            int abstains = list.ifPresent(asRecent(ballot).not());
-            for (int threshold : hints.thresholds(later(ballot))) {
-                list.implies(
-                        with(overruled(value, ballot), voted),
-                        new Count.Quorum(threshold, Count.Quorum.NONE, beyond, abstains));
+            abandoned(with(overruled(value, ballot), voted), ballot, ballot, promised);
+        }
+    }
+
+    private List<Slot> promisesOf(Slot ballot) {
+        return hints.numbers.stream().filter(it -> hints.mayPromise(it, ballot)).toList();
+    }
+
+    /** Under the premises, a quorum has promised more than the old ballot of p, and has no vote in it. */
+    private void abandoned(List<Test> premises, Slot old, Slot ballot, Slot promised) {
+        int beyond = list.surely(Test.below(old, promised));
+        int abstains = list.ifPresent((old.equals(ballot) ? asRecent(ballot) : Test.same(old, ballot)).not());
+        for (int threshold : hints.thresholds(later(ballot))) {
+            list.implies(premises, new Count.Quorum(threshold, Count.Quorum.NONE, beyond, abstains));
+        }
+    }
+
+    /** The proposals that may become this vote, under each flag that may say whether there is one. */
+    private List<Offer> offers(Vote vote) {
+        return offers.computeIfAbsent(vote, this::possibleOffers);
+    }
+
+    private List<Offer> possibleOffers(Vote vote) {
+        boolean isScalarVote = vote.value().keys().isEmpty()
+                && !vote.value().isKey()
+                && hints.ballotsOf(vote.value()).contains(vote.ballot());
+        List<Offer> possible = new ArrayList<>();
+        for (Vote sent : isScalarVote ? hints.offersFor(vote) : List.<Vote>of()) {
+            hints.conditionsOf(sent.value()).stream()
+                    .filter(it -> Rewriting.functions(it.term()).stream().noneMatch(read -> read.result() == Sort.INT))
+                    .map(it -> it.equals(Test.ALWAYS) ? Test.present(sent.value()) : it)
+                    .forEach(isMade -> possible.add(new Offer(isMade, sent.value(), sent.ballot())));
+        }
+        return possible;
+    }
+
+    /** A proposal that its leader keeps for a later phase may still become a vote, so it obeys the same rules. */
+    private void offered(Vote vote) {
+        Offer cast = new Offer(hints.hasMoved(vote.ballot()), vote.value(), vote.ballot());
+        for (Offer offer : offers(vote)) {
+            for (List<Offer> pair : List.of(List.of(offer, cast), List.of(cast, offer), List.of(offer, offer))) {
+                Offer older = pair.get(0);
+                Offer newer = pair.get(1);
+                List<Test> both = List.of(older.isMade(), newer.isMade().ofQ());
+                Test agrees = Test.same(older.value(), newer.value());
+                list.implies(with(both, Test.same(older.ballot(), newer.ballot())), agrees);
+                for (Slot promised : promisesOf(vote.ballot())) {
+                    abandoned(
+                            with(both, Test.atMost(older.ballot(), newer.ballot()), agrees.not()),
+                            older.ballot(),
+                            vote.ballot(),
+                            promised);
+                }
             }
+            promisesOf(vote.ballot())
+                    .forEach(promised -> quorums(List.of(offer.isMade()), Test.atMost(offer.ballot(), promised)));
         }
     }
 
