@@ -82,7 +82,7 @@ public final class ConjectureGenerator {
     /** An assignment only moves values, so each is an input. Liars may bring in others, unless all inputs are equal. */
     private void origins(ConjectureList list, Slot value, Test condition) {
         int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
-        for (Slot input : hints.inputs) {
+        for (Slot input : hints.origins()) {
             if (input.term().sort().equals(value.term().sort())) {
                 if (!grammar.landmarks.hasLiars) {
                     list.implies(

@@ -84,6 +84,9 @@ final class RoundHints {
     private final AgreedNumbers agreed;
     private final Set<Function> sent = new HashSet<>();
     private final Set<Function> claimed = new HashSet<>();
+    /** The fields of which a claim says that some process has a value there. */
+    private final Set<Function> witnessed = new HashSet<>();
+
     private final Set<Function> guards = new HashSet<>();
 
     /** The fields to which a round assigns the most frequent value of a mailbox. */
@@ -135,6 +138,13 @@ final class RoundHints {
                 && some.is(Binder.EXISTS)
                 && some.variables().size() == 1
                 && some.variable().sort() == Sort.PID) {
+            Rewriting.visit(some.body(), read -> {
+                if (read instanceof Apply apply
+                        && apply.symbol() instanceof Function field
+                        && apply.arguments().equals(some.variables())) {
+                    witnessed.add(field);
+                }
+            });
             some.body().operands(Operator.AND).stream()
                     .filter(it -> it.free().equals(Set.of(some.variable())))
                     .map(it -> Rewriting.substitute(it, some.variable(), Q))
@@ -145,13 +155,15 @@ final class RoundHints {
         }
     }
 
-    /** The inputs, and the values that no round assigns. */
+    /** The inputs, and the fields that no round assigns and from which a claim says that values come. */
     List<Slot> origins() {
         return Stream.concat(
                         inputs.stream(),
                         values.stream()
-                                .filter(it ->
-                                        grammar.landmarks.writers(it.function()).isEmpty()))
+                                .filter(it -> witnessed.contains(it.function())
+                                        && grammar.landmarks
+                                                .writers(it.function())
+                                                .isEmpty()))
                 .toList();
     }
 
