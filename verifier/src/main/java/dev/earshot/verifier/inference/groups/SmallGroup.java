@@ -94,7 +94,7 @@ public record SmallGroup(List<Integer> weights) {
                 term,
                 part -> part instanceof Bind count && count.is(Binder.COUNT)
                         ? sum(count)
-                        : part == Terms.n() ? all : part);
+                        : part.equals(Terms.n()) ? all : part);
     }
 
     private Term sum(Bind count) {

@@ -27,7 +27,7 @@ public final class FractionThresholds {
                 part -> part instanceof Apply quotient
                                 && quotient.is(Operator.DIV)
                                 && Rewriting.functions(part).equals(Set.of(Function.N))
-                        ? Rewriting.rewrite(part, it -> it == Terms.n() ? Terms.integer(n) : it)
+                        ? Rewriting.rewrite(part, it -> it.equals(Terms.n()) ? Terms.integer(n) : it)
                         : part);
     }
 
@@ -48,7 +48,7 @@ public final class FractionThresholds {
         Set<Term> leaves = new LinkedHashSet<>();
         comparison.arguments().forEach(side -> collectLeaves(side, leaves));
         boolean isOfSizes =
-                leaves.stream().allMatch(it -> it instanceof Literal || it instanceof Bind || it == Terms.n());
+                leaves.stream().allMatch(it -> it instanceof Literal || it instanceof Bind || it.equals(Terms.n()));
         if (!isOfSizes || leaves.stream().noneMatch(it -> isLarger(it, kept))) {
             return comparison;
         }
