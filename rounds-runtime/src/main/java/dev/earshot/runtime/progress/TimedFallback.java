@@ -158,7 +158,9 @@ final class TimedFallback implements TimedRounds {
     /** A waiting algorithm already sends a process the rounds that it asks for. */
     boolean welcomes(int process, int number, long now) {
         boolean isLeftBehind = timers > 0 && number < round - 1 && !silence.isHeardSince(process, openedAt);
-        return regime.has(RuntimeRule.GRACE) && kept == 0 && (isLeftBehind || silence.isSilent(process, now));
+        boolean wasAway =
+                silence.isSilent(process, now) || (timeout != NEVER && !silence.isHeardSince(process, now - timeout));
+        return regime.has(RuntimeRule.GRACE) && kept == 0 && (isLeftBehind || wasAway);
     }
 
     /** A message may take half of the timeout, unless an earlier round has shown that the network is faster. */
