@@ -92,6 +92,10 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
         return proposed - finished;
     }
 
+    long finished() {
+        return finished;
+    }
+
     long messages() {
         return simulation.messages();
     }

@@ -44,6 +44,7 @@ class RetryWindowTest {
     @ParameterizedTest
     @CsvSource({
         "LastVoting, 5, 0.6",
+        "LastVoting, 5, 0.9",
         "LastVoting, 30, 0.6",
         "LastVoting, 30, 0.9",
         "LastVoting, 300, 0.6",
@@ -89,6 +90,26 @@ class RetryWindowTest {
         assertThat(group.runUntil(() -> group.open() == 0, 130)).isTrue();
     }
 
+    /** The most instances that are open at the end of any of the first seconds, if twenty come in a second. */
+    private static long mostOpen(int seconds, String... lines) {
+        LoadedGroup<?> group = LoadedGroup.of(setting("LastVoting", 5, lines));
+        group.load(20);
+        return IntStream.rangeClosed(1, seconds)
+                .mapToLong(second -> {
+                    group.runUntil(second);
+                    return group.open();
+                })
+                .max()
+                .orElseThrow();
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"delay: 300ms", "delay: uniform(200ms, 400ms)", "crash: p0 + p1", "loss: 0.2"})
+    void slow_instances_without_queues_are_no_reason_for_a_bound(String condition) {
+        assertThat(mostOpen(8, condition, "rules: 0.7")).isEqualTo(mostOpen(8, condition, "rules: 0.7 - window"));
+    }
+
     /** Each of these needs hundreds of instances under way, because of delays or of timeouts. */
     @Tag("heavy")
     @ParameterizedTest
@@ -98,10 +119,26 @@ class RetryWindowTest {
                 LoadedGroup.of(setting("LastVoting", 5, condition, "partition: p0 p2 | p1 p3@0s..3s", "rules: 0.7"));
 
         group.load(100);
-        group.runUntil(6);
+        group.runUntil(3);
 
-        assertThat(group.open()).isGreaterThan(400);
-        assertThat(group.runUntil(() -> group.open() < 400, 30)).isTrue();
+        assertThat(group.open()).isGreaterThan(250);
+        assertThat(group.runUntil(() -> group.open() < 200, 20)).isTrue();
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"compute: 4ms", "bandwidth: 100/s"})
+    void a_group_that_is_offered_too_much_decides_at_nearly_its_capacity(String bottleneck) {
+        Setting setting = setting("LastVoting", 5, "delay: 1ms", bottleneck, "pause: p0@20s..22s", "rules: 0.7");
+        double capacity = LoadedGroup.capacity(setting("LastVoting", 5, "delay: 1ms", bottleneck));
+        LoadedGroup<?> group = LoadedGroup.of(setting);
+
+        group.load(3 * capacity);
+        group.runUntil(30);
+        long before = group.finished();
+        group.runUntil(50);
+
+        assertThat((group.finished() - before) / 20.0).isGreaterThan(0.8 * capacity);
     }
 
     @Tag("medium")

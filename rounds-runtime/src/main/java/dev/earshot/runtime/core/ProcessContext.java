@@ -11,6 +11,7 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.runtime.progress.NetworkMemory;
 import dev.earshot.runtime.progress.ProgressRules;
+import dev.earshot.runtime.progress.RoundTrips;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.TimedPhaseSchedule;
@@ -80,6 +81,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Null unless instances share what their timed rounds learn. */
     final NetworkMemory memory;
 
+    private final RoundTrips roundTrips;
+
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
 
@@ -109,6 +112,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.regime = script == null ? ProgressRules.of(protocol, n, policy) : ProgressRules.scripted(n);
         this.blocks = regime.timing() == ProgressRules.Timing.AS_FALLBACK ? TimedPhaseSchedule.of(protocol, n) : null;
         this.memory = blocks != null && regime.has(RuntimeRule.MEMORY) ? new NetworkMemory() : null;
+        this.roundTrips = regime.hasWindow(policy) ? new RoundTrips(n) : null;
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
     }
@@ -266,8 +270,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
      * @hidden
      */
     @Internal
-    public boolean hasWindow() {
-        return regime.hasWindow(policy);
+    public RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     /**

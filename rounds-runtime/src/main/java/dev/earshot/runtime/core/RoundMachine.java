@@ -276,6 +276,26 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     }
 
     /**
+     * How far the timeout policy backs off at least, as found when the timeouts were last released.
+     *
+     * @hidden
+     */
+    @Internal
+    public long largestTimeout() {
+        return largestTimeout;
+    }
+
+    /**
+     * Messages may take this long. If the next timer to run out was much shorter, the round gets a longer timeout.
+     *
+     * @hidden
+     */
+    @Internal
+    public void expectWait(long nanos) {
+        expectedWait = nanos;
+    }
+
+    /**
      * The process has its result while the member is overloaded. It waits much longer before it sends unasked.
      *
      * @hidden

@@ -42,6 +42,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** While instances wait for the window, a quiet process waits this many timeouts in place of one. */
     private static final int LONGER = 32;
 
+    /** The window needs to know whether the policy backs off to this multiple of a timeout. */
+    private static final int FAR = 12;
+
     private static final int NONE = -1;
     private static final int INIT = 0;
     private static final int SEND = 1;
@@ -84,6 +87,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean isCalled;
     /** How long earlier instances have had to wait in a round; usually 0. */
     private long leastWait;
+    /** How long the member now expects a round to wait; 0 unless it has bounded its instances. */
+    long expectedWait;
+    /** How far the policy would back off when the timeouts were last released, up to {@link #FAR}. */
+    long largestTimeout;
     /** Set with the default {@link #pacing}. */
     private SwiftPacer swift;
     /** Whether the process has not sent its first messages, and waits for a place or for a word of another. */
@@ -161,6 +168,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         hasty = null;
         isDormant = false;
         isCalled = false;
+        expectedWait = 0;
         running = NONE;
         status = Status.NEW;
     }
@@ -257,10 +265,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /**
      * A synchronous algorithm needs equal timeouts. An instance that was interrupted or has fallen back may have waited
-     * for an outage, and one that was held and has timed out may have waited for the timers of other members.
+     * for an outage, and one under a bound that is past its first attempt may have waited for the timers of other members.
      */
     private boolean teachesPolicy() {
-        boolean mayHaveWaitedForPlace = wasHeld && timing.hasExpired();
+        boolean mayHaveWaitedForPlace =
+                (wasHeld || expectedWait > 0) && (timing.hasExpired() || order.phase(current) > 0);
         boolean isTaughtByMemory = context.memory != null && hasFallenBack();
         return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !mayHaveWaitedForPlace && !isTaughtByMemory;
     }
@@ -469,7 +478,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The timer set for the round ran out. */
     void expire(int round) {
-        if (attempt.isHeld()) {
+        if (attempt.isHeld() || stretchesTimeout()) {
             return;
         }
         if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
@@ -509,6 +518,18 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(round));
         }
+    }
+
+    /** A timeout would spoil a round whose messages are only queued, and add to the queues. */
+    private boolean stretchesTimeout() {
+        long much = timeout + timeout / 4;
+        if (expectedWait <= much || afterwards.hasBegun() || timing.nanosAtLeast(current, kind, expectedWait) <= much) {
+            return false;
+        }
+        leastWait = expectedWait;
+        attempt.renew(now);
+        arm();
+        return true;
     }
 
     /** A part of a timed round's timeout is over. */
@@ -637,6 +658,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timing.clear();
         leastWait = Math.max(leastTimeout, context.memory == null ? 0 : context.memory.leastWait());
         arm();
+        largestTimeout = timing.nanosAtLeast(current, kind, FAR * timeout);
         if (!isDormant && isInterrupted) {
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(current));
@@ -882,7 +904,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void noteWait(Cause cause) {
-        long waited = attempt.closed(cause == Cause.ENOUGH, now);
+        long waited = attempt.closed(now);
         if (leastWait == 0 || context.memory == null || isTimed()) {
             return;
         }

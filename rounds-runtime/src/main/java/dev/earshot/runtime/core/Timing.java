@@ -90,15 +90,12 @@ public final class Timing {
         return asked(round, kind, expired);
     }
 
-    /** The same, backed off further until it reaches the least time or stops growing. */
+    /** The same, backed off further until it reaches the least time or its cap. */
     long nanosAtLeast(int round, int kind, long least) {
         long nanos = nanos(round, kind);
         for (int more = 1; nanos < least && more <= MOST_STEPS; more++) {
-            long next = asked(round, kind, expired + more);
-            if (next <= nanos) {
-                break;
-            }
-            nanos = Math.min(next, least);
+            // a timeout that a load has stretched may be longer than the next steps
+            nanos = Math.max(nanos, Math.min(asked(round, kind, expired + more), least));
         }
         return nanos;
     }

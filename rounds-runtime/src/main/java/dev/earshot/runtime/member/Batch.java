@@ -1,5 +1,6 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.progress.Timestamps;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -24,6 +25,9 @@ public final class Batch {
     Object[] payloads;
     /** The delay of each entry in nanoseconds; null if nothing is delayed. */
     long[] delays;
+
+    /** They arrive with the first entry; usually null. */
+    Timestamps timestamps;
 
     Batch(int capacity) {
         this.kinds = new byte[capacity];

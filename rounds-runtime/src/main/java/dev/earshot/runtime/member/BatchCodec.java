@@ -6,6 +6,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.api.Internal;
 
 /**
@@ -99,6 +100,27 @@ public final class BatchCodec {
             throw new MalformedException(in.remaining() + " bytes follow its end");
         }
         return batch;
+    }
+
+    /** Whether the batch measures a round trip. */
+    public static boolean hasTimestamps(Batch batch) {
+        return batch.timestamps != null;
+    }
+
+    /** The batch is for a member that cannot read timestamps. */
+    public static void dropTimestamps(Batch batch) {
+        batch.timestamps = null;
+    }
+
+    /** Writes the timestamps, which the batch must have. */
+    public static void writeTimestamps(Batch batch, ByteWriter out) {
+        out.writeNumber(batch.timestamps.sent());
+        out.writeNumber(batch.timestamps.echo());
+    }
+
+    /** Gives the batch the timestamps that were written. */
+    public static void readTimestamps(Batch batch, ByteReader in) {
+        batch.timestamps = new Timestamps(in.readNumber(), in.readNumber());
     }
 
     /** Writes the injected delays. */

@@ -4,6 +4,7 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.Timing.Stragglers;
+import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,8 +54,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.done = done;
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
-        this.window = new RetryWindow<>(turn, live::all, this::reclaimIfEnded);
-        this.hasWindow = context.hasWindow();
+        this.window = new RetryWindow<>(
+                turn, new WindowSize(context.roundTrips()), live::all, live::size, this::reclaimIfEnded);
+        this.hasWindow = context.roundTrips() != null;
         this.archive = archive;
         this.stragglers = new Stragglers(context);
         this.retained = retains ? new HashMap<>() : null;
@@ -151,6 +153,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
                 // it has lost and regained its place, and ended in that
                 return;
             }
+            it.machine.expectWait(window.expectedWait(it));
         } else if (window.stopsWaiting(it)) {
             reclaimIfEnded(it);
             return;

@@ -25,6 +25,9 @@ interface MemberInterceptor<P extends RoundProcess<?, ?>> {
     }
 
     default void receive(MemberMachine<P> member, int from, Batch batch, long now) {
+        if (batch.timestamps != null) {
+            member.handle(from, batch.timestamps);
+        }
         for (int i = 0; i < batch.size; i++) {
             member.handle(from, batch.kinds[i], batch.instances[i], batch.rounds[i], batch.payloads[i]);
         }

@@ -5,6 +5,7 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -204,7 +205,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.context = ports.context;
         this.environment = ports.environment();
         this.timersPerTick = ports.timersPerTick;
-        this.outbox = new MemberOutbox(context.n(), environment, ports.transport);
+        this.outbox = new MemberOutbox(context.n(), environment, ports.transport, context.roundTrips());
         this.outcomes = new Outcomes<>(self(), context::copyOfResult);
         this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
         this.live = new LiveInstances<>(
@@ -285,6 +286,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             environment.receive(this, from, batch, now);
         }
         outbox.reuse(batch);
+    }
+
+    void handle(int from, Timestamps timestamps) {
+        if (context.roundTrips() != null && from >= 0 && from < context.n()) {
+            context.roundTrips().received(from, timestamps, turn.clock());
+        }
     }
 
     void handle(int from, byte kind, long number, int round, Object payload) {
@@ -381,7 +388,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     void syncAndRelease() {
         turn.sync();
         outcomes.tell();
-        outbox.flush();
+        outbox.flush(turn.clock());
     }
 
     /** The process stops at once and forgets everything, results that it has not told included. */

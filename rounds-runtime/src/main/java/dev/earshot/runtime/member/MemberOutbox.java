@@ -1,5 +1,6 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.progress.RoundTrips;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
@@ -7,6 +8,9 @@ final class MemberOutbox {
     private final int n;
     private final MemberInterceptor<?> environment;
     private final Transport transport;
+    /** Null unless the member has a window. */
+    private final RoundTrips roundTrips;
+
     private final Batch[] outgoing;
     private final int[] capacities;
     /** A stack of received batches, for reuse. */
@@ -16,10 +20,11 @@ final class MemberOutbox {
     private int gathered;
     private long posted;
 
-    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport) {
+    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport, RoundTrips roundTrips) {
         this.n = n;
         this.environment = environment;
         this.transport = transport;
+        this.roundTrips = roundTrips;
         this.outgoing = new Batch[n];
         this.capacities = new int[n];
         this.spare = new Batch[2 * n];
@@ -53,14 +58,15 @@ final class MemberOutbox {
         return batch;
     }
 
-    /** Gives all to the transport. */
-    void flush() {
+    /** Gives all to the transport, at this time on the clock of the process. */
+    void flush(long clock) {
         gathered = 0;
         for (int q = 0; q < n; q++) {
             Batch batch = outgoing[q];
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
+                batch.timestamps = roundTrips == null ? null : roundTrips.toSend(q, clock);
                 transport.deliver(q, batch);
             }
         }

@@ -1,10 +1,8 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.WindowSize;
-import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,9 +19,9 @@ import org.jspecify.annotations.NullMarked;
  * sends nothing until another process is heard of in it. So a backlog costs nothing during an outage, loses no message,
  * and is then decided at the usual cost.
  *
- * <p>The bound begins when an instance takes too long and none is decided in time. The instances with the lowest numbers
- * then have the places, so members agree on them without a message. {@link WindowSize} says how many there are. The
- * bound ends when no instance waits and none has taken too long.
+ * <p>The bound begins when an instance takes too long because of an outage or of long queues. The instances with the
+ * lowest numbers then have the places, so members agree on them without a message. {@link WindowSize} says how many
+ * there are. The bound ends when no instance waits, none has taken too long, and the queues are short.
  *
  * <p>An instance that cannot be decided must not keep its place from the others. So one that nobody answers ranks behind
  * those that are answered, and one whose turn is over goes behind those that wait at that time.
@@ -31,6 +30,12 @@ import org.jspecify.annotations.NullMarked;
 final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** The first turn lasts this many timeouts, and each further one twice as many. */
     private static final long TURN = 32;
+
+    /** After this many first timeouts without a decision, a slow network is no explanation. */
+    private static final long HOPELESS = 100;
+
+    /** Under a bound, few instances run, and may all be silent for fewer timeouts than this. */
+    private static final long PAUSE = 4;
 
     /** An undecided instance while there is a bound. Its rank changes only while it is in neither set. */
     private static final class Contender<P extends RoundProcess<?, ?>> {
@@ -41,15 +46,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         int turns;
         boolean isAlone;
         long placedAt;
+        /** How many places there were then. */
+        int places = WindowSize.FEWEST;
         /** When it got its place, or its first timeout was last put off. */
         long timedFrom;
         /** Whether it has sent nothing before there was a bound. */
         final boolean isNew;
-
-        /** Whether it is new, and the others had given its first phase up before it got its place here. */
-        boolean isLate;
-
-        long decidedAt = Long.MAX_VALUE;
 
         Contender(LiveInstance<P> live, long now) {
             this.isNew = live.machine.attempt().elapsed(now) == 0;
@@ -71,16 +73,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private final Supplier<List<LiveInstance<P>>> all;
     private final Consumer<LiveInstance<P>> afterEvent;
 
-    private final WindowSize size = new WindowSize();
+    private final IntSupplier count;
+    private final WindowSize size;
+
     private boolean isBounded;
     /** An instance that gets a place may be decided at once, and so free it again. */
     private boolean isAssigning;
-    /** Whether running instances were made to wait, and none that came after them has had a place yet. */
-    private boolean hasInterrupted;
-    /** How long the last two instances with places have waited for messages. The window itself makes them queue. */
-    private long lastWait;
-
-    private long waitBefore;
     /** The instance that was decided last, and whether it has needed a timeout. */
     private long lastDecided = Long.MIN_VALUE;
 
@@ -90,10 +88,20 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** How many contenders have taken too long. */
     private int slow;
 
-    /** @param afterEvent is called when the machine of an instance has been given an event */
-    RetryWindow(Turn<P> turn, Supplier<List<LiveInstance<P>>> all, Consumer<LiveInstance<P>> afterEvent) {
+    /**
+     * @param count gives the size of {@code all}
+     * @param afterEvent is called when the machine of an instance has been given an event
+     */
+    RetryWindow(
+            Turn<P> turn,
+            WindowSize size,
+            Supplier<List<LiveInstance<P>>> all,
+            IntSupplier count,
+            Consumer<LiveInstance<P>> afterEvent) {
         this.turn = turn;
+        this.size = size;
         this.all = all;
+        this.count = count;
         this.afterEvent = afterEvent;
     }
 
@@ -127,28 +135,39 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         return true;
     }
 
+    /** How long the rounds of the instance are to wait at least; 0 unless other instances can make queues. */
+    long expectedWait(LiveInstance<P> it) {
+        return contenders.size() > WindowSize.FEWEST
+                ? size.expectedWait(it.machine.attempt().elapsed(turn.clock()), turn.clock())
+                : 0;
+    }
+
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
     void timerRanOut(LiveInstance<P> it) {
-        if (!it.machine.attempt().hasTakenTooLong(turn.clock()) && !suggestsOutage(it)) {
+        AttemptClock attempt = it.machine.attempt();
+        long elapsed = attempt.elapsed(turn.clock());
+        // a load stretches the timeouts, and must not go unnoticed for ten of those
+        if (!attempt.hasTakenTooLong(turn.clock()) && !ProgressState.hasTakenTooLong(elapsed, turn.leastTimeout())) {
             return;
         }
-        boolean isAlone = isAlone(it);
         if (!it.isSlow) {
             it.isSlow = true;
             slow += contenders.containsKey(it) ? 1 : 0;
-            if (!isBounded && !isAlone && !isRecent(turn.lastQuickResultAt(), it)) {
-                beginBound(it);
-            }
         }
-        if (isBounded && !isAlone && !isRecent(turn.lastResultAt(), it) && size.isOverdue(turn.clock())) {
-            size.reset();
-            interruptExcess();
+        boolean isAlone = isAlone(it);
+        size.noteFirstTimeout(attempt.firstTimeout());
+        size.noteFirstTimeout(turn.leastTimeout());
+        if (!isAlone && suggestsOutage(it)) {
+            size.reset(turn.clock());
+            bound();
+        } else if (size.cutIfQueued(isBounded ? placed.size() : count.getAsInt(), elapsed, turn.clock())) {
+            bound();
         }
         Contender<P> contender = contenders.get(it);
         if (contender != null && !waiting.isEmpty() && placed.remove(contender)) {
             if (isAlone && !contender.isAlone) {
                 // it has cost the others nothing, so a stream of such instances must not keep the window small
-                size.decided(turn.clock());
+                size.decided(contender.places, false, waiting.size(), turn.clock());
             }
             contender.isAlone |= isAlone;
             if (it.machine.expiredTimeouts() >= TURN << contender.turns) {
@@ -160,10 +179,17 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         assignPlaces();
     }
 
-    /** A load can stretch the timeouts, and an outage must not go unnoticed for ten of those. */
+    /** Whether nothing is decided, and a slow network does not explain that. */
     private boolean suggestsOutage(LiveInstance<P> it) {
-        return ProgressState.hasTakenTooLong(it.machine.attempt().elapsed(turn.clock()), turn.leastTimeout())
-                && !isRecent(turn.lastResultAt(), it);
+        AttemptClock attempt = it.machine.attempt();
+        long elapsed = attempt.elapsed(turn.clock());
+        long timeouts = elapsed / Math.max(1, attempt.firstTimeout());
+        if (isRecent(turn.lastResultAt(), it) || (isBounded && timeouts < PAUSE)) {
+            return false;
+        }
+        return !isRecent(turn.majorityHeardAt(), it)
+                || timeouts >= HOPELESS
+                || (!isBounded && size.hasQueue(elapsed, turn.clock()));
     }
 
     /** Whether the instance has long been unanswered, although the member hears from a majority. */
@@ -178,19 +204,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         return time > turn.clock() - it.machine.attempt().elapsed(turn.clock()) / 2;
     }
 
-    private void beginBound(LiveInstance<P> it) {
-        isBounded = true;
-        lastWait = 0;
-        size.begin(turn.leastWait());
-        all.get().stream().filter(other -> other.result == null).forEach(this::enter);
-        if (!isRecent(turn.lastResultAt(), it) && size.isOverdue(turn.clock())) {
-            size.reset();
+    /** Begins the bound if there is none, and makes the instances wait that exceed it. */
+    private void bound() {
+        if (!isBounded) {
+            isBounded = true;
+            all.get().stream().filter(other -> other.result == null).forEach(this::enter);
         }
-        interruptExcess();
-    }
-
-    private void interruptExcess() {
-        hasInterrupted |= size.places() == WindowSize.FEWEST && placed.size() > size.places();
         while (placed.size() > size.places()) {
             holdLast();
         }
@@ -200,6 +219,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         Contender<P> contender = new Contender<>(it, turn.clock());
         highest = contenders.isEmpty() ? it.number : Math.max(highest, it.number);
         contenders.put(it, contender);
+        contender.places = it.machine.attempt().isHeld() ? WindowSize.FEWEST : size.places();
         (it.machine.attempt().isHeld() ? waiting : placed).add(contender);
         slow += it.isSlow ? 1 : 0;
     }
@@ -221,10 +241,6 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     void update(LiveInstance<P> it) {
         Contender<P> contender = contenders.get(it);
         if (it.result != null || it.machine.hasEnded()) {
-
-            if (contender != null) {
-                contender.decidedAt = Math.min(contender.decidedAt, turn.clock());
-            }
             // a quorum at full speed would bury the others, so a place is kept for them, for at most one timeout
             if (contender != null
                     && (waiting.isEmpty() || !it.machine.isAheadOfOthers() || !placed.contains(contender))) {
@@ -256,31 +272,19 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         slow -= it.isSlow ? 1 : 0;
         boolean hadPlace = placed.remove(contender);
         waiting.remove(contender);
-        if (it.result != null) {
-            lastDecided = it.number;
-            needsTimeouts = it.machine.expiredTimeouts() > 0;
+        if (it.result == null) {
+            return;
         }
-        if (it.result != null && hadPlace) {
-            measure(contender);
+        lastDecided = it.number;
+        needsTimeouts = it.machine.expiredTimeouts() > 0;
+        if (hadPlace) {
+            size.stayed(turn.clock() - contender.placedAt);
         }
-        if (waiting.isEmpty() || (size.places() == WindowSize.FEWEST && placed.size() > WindowSize.FEWEST)) {
-            size.interrupt();
-        } else if (it.result != null) {
-            size.decided(turn.clock());
+        if (!waiting.isEmpty()) {
+            Contender<P> next = waiting.first();
+            boolean isOutrun = !hadPlace || (next.isNew && !next.live.machine.isDormant());
+            size.decided(contender.places, isOutrun, waiting.size(), turn.clock());
         }
-    }
-
-    private void measure(Contender<P> decided) {
-        AttemptClock attempt = decided.live.machine.attempt();
-        waitBefore = lastWait;
-        lastWait = attempt.messageNanos();
-        long forLaggards = turn.clock() - Math.min(turn.clock(), decided.decidedAt);
-        size.measured(
-                turn.clock() - decided.placedAt,
-                // a member that comes late has too few places, however long it then waits
-                decided.isLate ? 0 : attempt.meanWait() + forLaggards,
-                attempt.firstTimeout(),
-                decided.isNew);
     }
 
     /** Gives the places to the instances of the lowest ranks, and ends the bound if it is not needed. */
@@ -302,7 +306,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 return;
             }
         }
-        if (slow == 0) {
+        if (slow == 0 && !size.isOverloaded(turn.clock())) {
             clear();
         }
     }
@@ -326,24 +330,16 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             waiting.add(first);
             return;
         }
-        if (hasInterrupted && first.live.machine.isDormant()) {
-            // those before it had lost messages, and needed timeouts
-            hasInterrupted = false;
-            if (!size.isNetworkSlow()) {
-                size.reset();
-            }
-        }
         if (!first.isNew && first.turns == 0 && !first.isAlone) {
             // it has spent its time in the outage
-            first.live.machine.attempt().restart(turn.clock());
+            first.live.machine.attempt().renew(turn.clock());
         }
         placed.add(first);
         first.placedAt = turn.clock();
+        first.places = size.places();
         first.timedFrom = turn.clock();
-        RoundMachine<P> machine = first.live.machine;
-        first.isLate = first.isNew && RoundOrder.of(machine.process()).phase(machine.round()) > 0;
-
-        turn.of(first.live).releaseTimeouts(needsTimeouts ? 0 : 2 * Math.min(lastWait, waitBefore), turn.clock());
+        turn.of(first.live).releaseTimeouts(size.expectedWait(0, turn.clock()), turn.clock());
+        size.noteLargestTimeout(first.live.machine.largestTimeout());
         afterEvent.accept(first.live);
     }
 
@@ -353,6 +349,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         waiting.clear();
         contenders.clear();
         isBounded = false;
+        size.lift();
         slow = 0;
     }
 }

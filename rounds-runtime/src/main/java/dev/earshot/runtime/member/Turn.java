@@ -31,8 +31,6 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long now;
     private long clock;
     private long lastResultAt = Long.MIN_VALUE;
-    private long lastQuickResultAt = Long.MIN_VALUE;
-    private long leastWait;
     private long leastTimeout;
     private boolean unsynced;
     private PidSet suspected = PidSet.empty();
@@ -95,16 +93,6 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         return lastResultAt;
     }
 
-    /** The same for an instance that had not taken too long. */
-    long lastQuickResultAt() {
-        return lastQuickResultAt;
-    }
-
-    /** The least mean wait of the rounds of such an instance; 0 if there was none. */
-    long leastWait() {
-        return leastWait;
-    }
-
     /** The least first timeout of the instances that have a result; 0 if none has had one. */
     long leastTimeout() {
         return leastTimeout;
@@ -114,13 +102,6 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         long first = current.machine.attempt().firstTimeout();
         leastTimeout = first > 0 && (leastTimeout == 0 || first < leastTimeout) ? first : leastTimeout;
         lastResultAt = clock;
-        if (!current.machine.attempt().hasTakenTooLong(clock)) {
-            lastQuickResultAt = clock;
-            long wait = current.machine.attempt().meanWait();
-            if (wait > 0 && (leastWait == 0 || wait < leastWait)) {
-                leastWait = wait;
-            }
-        }
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.earshot.runtime.instances.SharedInputs;
 import dev.earshot.runtime.instances.UndecidedInstance;
 import dev.earshot.runtime.instances.UnjoinedInstances;
 import dev.earshot.runtime.member.Batch;
+import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
@@ -47,6 +48,9 @@ import java.util.function.ObjLongConsumer;
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
 final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, PeerPort {
+    /** The first version of the wire that carries timestamps. */
+    private static final int TIMESTAMPS_SINCE = 4;
+
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Each group gets at least this share of a bound. */
@@ -181,6 +185,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     private void send(int to, int group, Batch batch) {
         invariants.messagesLeave(to);
+        if (BatchCodec.hasTimestamps(batch) && outbox.version(to) < TIMESTAMPS_SINCE) {
+            BatchCodec.dropTimestamps(batch);
+        }
         outbox.add(to, new Frame.Messages(group, batch));
     }
 

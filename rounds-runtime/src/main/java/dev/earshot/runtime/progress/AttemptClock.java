@@ -7,16 +7,12 @@ public final class AttemptClock {
     private boolean isHeld;
     private long firstTimeout;
     private long openedAt;
-    private long messageNanos;
-    private int waits;
 
     /** The instance begins. */
     public void start(long now) {
         startedAt = now;
         isHeld = false;
         firstTimeout = 0;
-        messageNanos = 0;
-        waits = 0;
     }
 
     /** A round opens. */
@@ -25,28 +21,19 @@ public final class AttemptClock {
     }
 
     /** The round closes. Returns how long it has waited while the clock ran. */
-    public long closed(boolean hasEnough, long now) {
-        long waited = isHeld ? 0 : now - openedAt;
-        if (hasEnough && waited > 0) {
-            messageNanos += waited;
-            waits++;
-        }
-        return waited;
-    }
-
-    /** How long the instance has waited in rounds whose messages came. */
-    public long messageNanos() {
-        return messageNanos;
-    }
-
-    /** How long one of those rounds has waited on average; 0 if none has. */
-    public long meanWait() {
-        return waits == 0 ? 0 : messageNanos / waits;
+    public long closed(long now) {
+        return isHeld ? 0 : now - openedAt;
     }
 
     /** The time so far does not count, since the instance had no chance in it. */
     public void restart(long now) {
         startedAt = isHeld ? heldSince : now;
+    }
+
+    /** The same, and the next timeout counts as the first. */
+    public void renew(long now) {
+        restart(now);
+        firstTimeout = 0;
     }
 
     /** A round has got this timeout. */

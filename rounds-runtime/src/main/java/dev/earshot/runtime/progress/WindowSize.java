@@ -1,164 +1,191 @@
 package dev.earshot.runtime.progress;
 
-import java.util.Arrays;
+import dev.earshot.runtime.progress.RoundTrips.RoundTrip;
+import java.util.Optional;
 
 /**
  * How many instances a member runs at once while it recovers: enough to keep the group busy, and too few for long
- * queues.
+ * queues. Slow links, lost messages and dead coordinators make no queue, so they get as many places as they need.
  *
- * <p>The number doubles in each step while that raises the rate, until messages queue. Time in rounds that timed out is no sign of that, since loss
- * and dead coordinators need more places, not fewer. Once messages queue, the number is twice what the rate of decisions
- * needs without queues (after N. Cardwell et al., "BBR: congestion-based congestion control", ACM Queue 14(5), 2016). If
- * 8 places were the most without queues and gave 100 decisions a second, a rate of 150 gets 24. All members see the same
- * decisions, and so choose about the same number.
- *
- * <p>A step takes as long as an instance. On a slow network the number therefore grows by more, up to eightfold.
+ * <p>The aim is a {@linkplain RoundTrips measured} queue of three first timeouts. Each decision changes the number, so
+ * that it is multiplied by a factor in the time that an instance takes. Above the aim, that is the ratio of the aimed
+ * round trip to the measured one (D. Wei et al., "FAST TCP", IEEE/ACM Transactions on Networking 14(6), 2006). Below
+ * it, the factor is the higher the shorter the queue is. With an aim of 300 ms, a queue of 25 ms triples the number,
+ * and one of 600 ms halves it.
  */
 public final class WindowSize {
     /** The number after an outage. */
     public static final int FEWEST = 2;
 
     private static final int MOST = 1 << 24;
-    private static final int GAIN = 2;
-    private static final int HIGHEST_GAIN = 8;
 
-    /** While the rate rises, the number is multiplied by the network's delay in this unit, if that exceeds the gain. */
-    private static final double UNIT_NANOS = 40e6;
+    /** The aim, in first timeouts. */
+    private static final int AIM = 3;
 
-    /** Messages queue if they take this many times as long as the network's delay. */
-    private static final double QUEUED = 1.5;
+    /** The aim is at most this part of the largest timeout, and fast growth ends at this part of the aim. */
+    private static final int PART = 4;
 
-    /** More places have helped if the rate is this many times the best so far. */
-    private static final double GAINED = 1.2;
+    /** A shorter queue cannot be told from the pauses of a machine. */
+    private static final long LEAST_AIM_NANOS = 20_000_000;
 
-    /** Without queues the number grows at least by this factor. */
-    private static final double PROBE = 1.25;
-
-    /** An outage is likely if nothing is decided for this many times as long as an instance has needed. */
-    private static final int OVERDUE = 4;
-
-    /** On a fast network a step lasts as many decisions as there are places, and at least this many. */
-    private static final int FEWEST_DECISIONS = 6;
+    private static final int HIGHEST_FACTOR = 16;
 
     /** One instance lowers {@link #stay} by at most this part. */
     private static final int DECAY = 8;
 
-    private int places = FEWEST;
-    /** The decisions since {@link #since}; -1 until one begins the step. */
-    private int decisions = -1;
+    /** A queue that outlasts this many first timeouts with the fewest places is a longer delay. */
+    private static final int DRAINED = 20;
 
-    private long since;
-    private long lastDecision;
+    /** The backlog is compared with that of this many first timeouts before. */
+    private static final int REVIEW = 200;
+
+    private final RoundTrips roundTrips;
+    private double places = MOST;
+    private long firstTimeout = Long.MAX_VALUE;
+    private long largestTimeout = Long.MAX_VALUE;
     /** For how long recent instances have had their places. */
     private long stay;
-    /** How long the rounds of the last instances of this step have waited. */
-    private final long[] waits = new long[31];
+    /** The last cut shows in the round trips from this time on. */
+    private long cutUntil = Long.MIN_VALUE;
+    /** Since when the fewest places have not shortened the queue. */
+    private long fewestSince;
 
-    private int waitCount;
-    /** How long a round waits without queues; 0 if that is not known. */
-    private long delay;
-    /** Whether this step has the fewest places and new instances, and so may measure the delay anew. */
-    private boolean isDelayStale;
-    /** Waits of less than half of this are no sign of queues. */
-    private long leastTimeout = Long.MAX_VALUE;
-    /** The places of the last step without queues, divided by its rate. */
-    private double unqueuedLatency;
-    /** The least mean time between two decisions in any step. */
-    private double leastGap;
+    /** Whether the queues of members that instances do without count too. */
+    private boolean sparesLaggards = true;
+
+    private long reviewAt;
+    /** -1 before the first review. */
+    private int backlogAtReview = -1;
+
+    /** It begins without a bound. */
+    public WindowSize(RoundTrips roundTrips) {
+        this.roundTrips = roundTrips;
+    }
 
     /** The current number. */
     public int places() {
-        return places;
+        return (int) places;
     }
 
-    /** Whether there has been no decision for several times as long as an instance has needed. */
-    public boolean isOverdue(long now) {
-        return places > FEWEST
-                && now - lastDecision > OVERDUE * Math.min(stay, Math.max((long) unqueuedLatency, OVERDUE * delay));
+    /** An instance has had this first timeout; 0 if none. The least one counts, since a load stretches them. */
+    public void noteFirstTimeout(long nanos) {
+        firstTimeout = nanos > 0 ? Math.min(firstTimeout, nanos) : firstTimeout;
     }
 
-    /** Whether instances spend their time on the wire, and not in timeouts or queues. */
-    public boolean isNetworkSlow() {
-        return delay > GAIN * UNIT_NANOS;
+    /** The policy backs off at least to this timeout. */
+    public void noteLargestTimeout(long nanos) {
+        largestTimeout = nanos;
     }
 
-    /** What was measured holds no more. */
-    public void reset() {
+    private Optional<RoundTrip> roundTrip(long instanceNanos, long now) {
+        return roundTrips.mostQueued(instanceNanos, sparesLaggards ? Long.MAX_VALUE : 2 * instanceNanos, now);
+    }
+
+    /** On a slow network, delays vary by more than a short queue takes. */
+    private static long atLeastNoticeable(long queue, RoundTrip trip) {
+        return Math.max(queue, Math.max(LEAST_AIM_NANOS, trip.least() / 2));
+    }
+
+    private long aim(RoundTrip trip) {
+        return atLeastNoticeable(Math.min(AIM * firstTimeout, largestTimeout / PART), trip);
+    }
+
+    private double factor(RoundTrip trip) {
+        double aim = aim(trip);
+        if (trip.standing() > aim) {
+            return (trip.least() + aim) / (trip.least() + trip.standing());
+        }
+        return Math.max(2 - trip.standing() / aim, Math.min(HIGHEST_FACTOR, aim / PART / trip.rise()));
+    }
+
+    /** Whether messages queue for a first timeout or longer, while an instance has taken this long. */
+    public boolean hasQueue(long instanceNanos, long now) {
+        return roundTrip(instanceNanos, now)
+                .filter(it -> it.standing() > atLeastNoticeable(firstTimeout, it))
+                .isPresent();
+    }
+
+    /** Whether the members that instances need have queues that could make a first timeout run out. */
+    public boolean isOverloaded(long now) {
+        return roundTrips
+                .mostQueued(stay, 2 * stay, now)
+                .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
+                .isPresent();
+    }
+
+    /** How long a round may have to wait for messages that are not lost, in an instance that has taken this long. */
+    public long expectedWait(long instanceNanos, long now) {
+        return roundTrip(Math.max(stay, instanceNanos), now)
+                .map(it -> 2 * it.longest())
+                .orElse(0L);
+    }
+
+    /** There is an outage. */
+    public void reset(long now) {
         places = FEWEST;
-        interrupt();
-    }
-
-    /** The rate does not depend on the number of places at present, as when no instance waits. */
-    public void interrupt() {
-        decisions = -1;
-        waitCount = 0;
-    }
-
-    /** The bound begins. Until then the network has had this delay; 0 if that is not known. */
-    public void begin(long wait) {
-        delay = wait;
+        fewestSince = now;
+        backlogAtReview = -1;
     }
 
     /**
-     * An instance with a place has its result.
+     * An instance has taken too long. If queues are twice the aim, the number is cut, at most once in a round trip.
      *
-     * @param stayed for how long it has had its place
-     * @param wait how long its rounds have waited on average, if their messages came
-     * @param isNew whether it has begun under the bound, and so has not waited for an outage
+     * @param running how many instances make those queues
+     * @return whether the number was cut
      */
-    public void measured(long stayed, long wait, long firstTimeout, boolean isNew) {
-        stay = Math.max(stayed, stay - stay / DECAY);
-        leastTimeout = firstTimeout > 0 ? Math.min(leastTimeout, firstTimeout) : leastTimeout;
-        waits[waitCount++ % waits.length] = wait;
-        isDelayStale = isNew && places == FEWEST;
-        delay = delay == 0 ? wait : delay;
+    public boolean cutIfQueued(int running, long instanceNanos, long now) {
+        RoundTrip trip = now < cutUntil ? null : roundTrip(instanceNanos, now).orElse(null);
+        if (trip == null || trip.standing() <= 2 * aim(trip)) {
+            return false;
+        }
+        places = Math.max(FEWEST, Math.min(places, running * factor(trip)));
+        fewestSince = now;
+        cutUntil = now + trip.longest();
+        return true;
     }
 
-    private long medianWait() {
-        int count = Math.min(waitCount, waits.length);
-        Arrays.sort(waits, 0, count);
-        return count == 0 ? 0 : waits[count / 2];
+    /** The bound ends. */
+    public void lift() {
+        places = MOST;
+        sparesLaggards = true;
+        backlogAtReview = -1;
     }
 
-    /** An instance is decided, while others wait for a place. */
-    public void decided(long now) {
-        lastDecision = now;
-        if (++decisions == 0) {
-            since = now;
-        } else if (now > since && isStepOver(now)) {
-            adjust(medianWait(), (double) (now - since) / decisions);
-            waitCount = 0;
-            decisions = 0;
-            since = now;
+    /** An instance has had its place for so long, and has its result. */
+    public void stayed(long nanos) {
+        stay = Math.max(nanos, stay - stay / DECAY);
+    }
+
+    /**
+     * An instance is decided, while others wait for a place.
+     *
+     * @param placesThen the number when the instance began; the round trips say nothing yet about a higher one
+     * @param isOutrun whether other members run more instances. Only those lower their numbers, so that all agree
+     * @param backlog how many instances wait
+     */
+    public void decided(int placesThen, boolean isOutrun, int backlog, long now) {
+        review(backlog, now);
+        Optional<RoundTrip> trip = roundTrip(stay, now);
+        // members of earlier releases echo nothing
+        double factor = trip.map(this::factor).orElse(2.0);
+        if (factor >= 1) {
+            places = Math.max(places, Math.min(MOST, Math.min(places + factor - 1, placesThen * factor)));
+        } else if (!isOutrun) {
+            places = Math.max(FEWEST, places + factor - 1);
+        }
+        if (factor >= 1 || isOutrun || places() > FEWEST) {
+            fewestSince = now;
+        } else if (now - fewestSince > 2 * (stay + trip.orElseThrow().longest()) + DRAINED * firstTimeout) {
+            roundTrips.forgetLeast();
         }
     }
 
-    private boolean isStepOver(long now) {
-        return decisions >= Math.max(FEWEST_DECISIONS, places)
-                || (isNetworkSlow() && (decisions >= places || now - since > stay));
-    }
-
-    private void adjust(long wait, double gap) {
-        if (wait > 0) {
-            // a longer wait shows that other members run more instances
-            delay = isDelayStale && wait <= gap * places ? wait : Math.min(delay, wait);
+    /** A member that is slower than the load must not hold the others to its rate for ever. */
+    private void review(int backlog, long now) {
+        if (backlogAtReview < 0 || now >= reviewAt) {
+            sparesLaggards &= backlogAtReview < 0 || backlog <= backlogAtReview + backlogAtReview / 4;
+            backlogAtReview = backlog;
+            reviewAt = now + REVIEW * firstTimeout;
         }
-        boolean isFirst = places == FEWEST;
-        boolean hasGained = isFirst || GAINED * gap < leastGap;
-        boolean isQueued = wait > QUEUED * delay && wait > leastTimeout / 2;
-        leastGap = isFirst ? gap : Math.min(leastGap, gap);
-        double latency = gap * places;
-        // more places cannot make an instance faster, so a much shorter time shows that the earlier measure was wrong
-        if (isFirst || (hasGained && !isQueued) || GAIN * latency < unqueuedLatency) {
-            unqueuedLatency = latency;
-        }
-        double factor = Math.min(GAIN, GAIN * unqueuedLatency / latency);
-        if (!isQueued) {
-            factor = hasGained ? GAIN : Math.max(factor, PROBE);
-        }
-        if (hasGained && isNetworkSlow()) {
-            factor = Math.min(HIGHEST_GAIN, delay / UNIT_NANOS);
-        }
-        places = (int) Math.max(FEWEST, Math.min(MOST, Math.round(factor * places)));
     }
 }

@@ -2,60 +2,121 @@ package dev.earshot.runtime.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WindowSizeTest {
     private static final long MILLISECOND = 1_000_000;
 
-    private final WindowSize size = new WindowSize();
+    private final RoundTrips roundTrips = new RoundTrips(3);
+    private final WindowSize size = new WindowSize(roundTrips);
     private long now;
+    private int backlog = 1_000;
 
-    /** A group in which an instance takes this long, and that decides at most one in each millisecond. */
-    private void decide(int count, long latencyMillis) {
+    @BeforeEach
+    void there_was_an_outage() {
+        size.noteFirstTimeout(100 * MILLISECOND);
+        size.reset(now);
+    }
+
+    private void measure(int peer, long millis) {
+        for (int i = 0; i < 8; i++) {
+            roundTrips.toSend(peer, now);
+            roundTrips.received(peer, new Timestamps(Timestamps.NONE, now - millis * MILLISECOND), now);
+        }
+    }
+
+    /** All instances with places are decided, in two round trips that take so many milliseconds for their number. */
+    private void generations(int count, IntUnaryOperator roundTrip, Runnable others) {
         for (int i = 0; i < count; i++) {
-            long latency = Math.max(latencyMillis, size.places()) * MILLISECOND;
-            now += latency / size.places();
-            size.measured(latency, latency / 4, MILLISECOND, true);
-            size.decided(now);
+            int places = size.places();
+            long millis = roundTrip.applyAsInt(places);
+            now += 2 * millis * MILLISECOND;
+            measure(1, millis);
+            others.run();
+            for (int j = 0; j < places; j++) {
+                size.stayed(2 * millis * MILLISECOND);
+                size.decided(places, false, backlog, now);
+            }
         }
     }
 
-    @Test
-    void it_settles_at_two_to_three_times_what_keeps_the_group_busy() {
-        decide(2_000, 100);
-
-        assertThat(size.places()).isBetween(200, 300);
+    private void generations(int count, IntUnaryOperator roundTrip) {
+        generations(count, roundTrip, () -> {});
     }
 
     @Test
-    void a_group_that_the_fewest_places_keep_busy_gets_twice_those() {
-        decide(2_000, 1);
+    void it_settles_where_the_queue_takes_three_timeouts() {
+        measure(1, 2);
 
-        assertThat(size.places()).isEqualTo(2 * WindowSize.FEWEST);
+        generations(20, places -> 2 + 10 * places);
+
+        assertThat(size.places()).isBetween(29, 30);
     }
 
     @Test
-    void on_a_slow_network_it_needs_few_steps() {
-        while (size.places() < 500) {
-            decide(1, 1_200);
-        }
+    void timeouts_that_cannot_back_off_need_a_shorter_queue() {
+        measure(1, 2);
+        size.noteLargestTimeout(100 * MILLISECOND);
 
-        assertThat(now).isLessThan(5 * 1_200 * MILLISECOND);
+        generations(20, places -> 2 + places);
+
+        assertThat(size.places()).isBetween(24, 25);
     }
 
     @Test
-    void it_measures_anew_when_instances_have_become_slower() {
-        decide(2_000, 10);
-        decide(10_000, 500);
+    void without_a_queue_it_grows_sixteenfold_however_slow_the_network_is() {
+        generations(2, places -> 1_800);
 
-        assertThat(size.places()).isBetween(1_000, 1_500);
+        assertThat(size.places()).isEqualTo(2 * 16 * 16);
     }
 
     @Test
-    void a_long_time_without_a_decision_is_overdue() {
-        decide(2_000, 100);
+    void only_a_long_queue_cuts_it_and_once_in_a_round_trip() {
+        size.lift();
+        measure(1, 600);
+        assertThat(size.cutIfQueued(1_000, 2_000 * MILLISECOND, now)).isFalse();
 
-        assertThat(size.isOverdue(now + 300 * MILLISECOND)).isFalse();
-        assertThat(size.isOverdue(now + 3_000 * MILLISECOND)).isTrue();
+        measure(1, 1_800);
+
+        assertThat(size.cutIfQueued(1_000, 2_000 * MILLISECOND, now)).isTrue();
+        assertThat(size.places()).isEqualTo(500);
+        assertThat(size.cutIfQueued(500, 2_000 * MILLISECOND, now + MILLISECOND))
+                .isFalse();
+    }
+
+    @Test
+    void a_member_that_others_outrun_keeps_its_places() {
+        generations(1, places -> 2);
+        measure(1, 1_000);
+
+        size.decided(32, true, backlog, now);
+
+        assertThat(size.places()).isEqualTo(32);
+    }
+
+    @Test
+    void a_queue_that_the_fewest_places_do_not_shorten_is_a_longer_delay() {
+        measure(1, 2);
+
+        generations(4, places -> 600);
+        assertThat(size.places()).isEqualTo(WindowSize.FEWEST);
+
+        generations(3, places -> 600);
+        assertThat(size.places()).isGreaterThan(30);
+    }
+
+    @Test
+    void a_laggard_holds_it_down_only_until_the_backlog_has_grown() {
+        measure(2, 2);
+        Runnable laggard = () -> measure(2, 60_000);
+
+        generations(100, places -> 40, laggard);
+        assertThat(size.places()).isEqualTo(WindowSize.FEWEST);
+
+        backlog *= 2;
+        generations(200, places -> 40 + places, laggard);
+        assertThat(size.places()).isGreaterThan(200);
     }
 }

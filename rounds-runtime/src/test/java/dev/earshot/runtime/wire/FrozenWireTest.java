@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
@@ -132,6 +133,17 @@ class FrozenWireTest {
                         new LookupMessage.Answer(8, InstanceState.of(InstanceState.Kind.GONE)));
         assertThat(parts(4, "recap"))
                 .containsExactly(STAMP, new CatchUpMessage.InGroup(1, new CatchUpMessage.Result(301, "d")));
+    }
+
+    @Test
+    void messages_with_timestamps() throws IOException {
+        Frame.Messages messages = (Frame.Messages) parts(4, "timed").get(1);
+        ByteWriter out = new ByteWriter();
+        BatchCodec.writeTimestamps(messages.batch(), out);
+        ByteReader times = new ByteReader(out.take());
+
+        assertThat(messages.batch().instance(0)).isEqualTo(300);
+        assertThat(List.of(times.readNumber(), times.readNumber())).containsExactly(1_000L, Long.MIN_VALUE);
     }
 
     @Test

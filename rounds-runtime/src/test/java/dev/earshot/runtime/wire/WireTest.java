@@ -9,6 +9,7 @@ import dev.earshot.runtime.codec.Bytes;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
@@ -70,6 +71,8 @@ class WireTest {
                 Faults.seeded(0),
                 0,
                 transport -> (to, batch) -> {
+                    frames.add(frame(List.of(new SenderJournalPosition(-5, 70), new Frame.Messages(1, batch))));
+                    BatchCodec.dropTimestamps(batch);
                     frames.add(frame(List.of(new Frame.Messages(1, batch))));
                     transport.deliver(to, batch);
                 });

@@ -1,0 +1,148 @@
+package dev.earshot.runtime.progress;
+
+import static dev.earshot.runtime.progress.Timestamps.NONE;
+
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how long a message to each other member and one back take, with all queues on the way. The time above the
+ * least one seen is spent in queues (S. Shalunov et al., "Low extra delay background transport", RFC 6817). Timeouts,
+ * lost messages and dead processes do not add to it.
+ *
+ * <p>The times ride on messages that are sent anyway. They are nanoseconds, and each is compared only with the clock
+ * that gave it.
+ */
+public final class RoundTrips {
+    /** A member sends each other one its time at most once in this period. */
+    private static final long SPACING = 20_000_000;
+
+    /** So many samples of each member are kept. */
+    private static final int SAMPLES = 8;
+
+    /** A delay up to this one is taken for a queue, however much delays vary. */
+    private static final long SHORT = 15_000_000;
+
+    /** A longer sample cannot be true, and sums of shorter ones do not overflow. */
+    private static final long LONGEST = Long.MAX_VALUE / (4 * SAMPLES);
+
+    /**
+     * The last round trips to one member.
+     *
+     * @param least the shortest ever
+     * @param standing by how much the shortest of them is longer: a queue that has not emptied meanwhile
+     * @param rise by how much they exceed the usual variation; it shows short bursts too
+     * @param longest the longest of them
+     */
+    public record RoundTrip(long least, long standing, long rise, long longest) {}
+
+    private static final class Peer {
+        long sentAt = NONE;
+        /** Its time minus the time of the arrival here, until that is echoed. */
+        long offset = NONE;
+
+        long sampledAt = NONE;
+        final long[] samples = new long[SAMPLES];
+        int latest;
+        long sum;
+        long least = Long.MAX_VALUE;
+        long leastSum = Long.MAX_VALUE;
+
+        void sample(long nanos, long now) {
+            if (sampledAt == NONE) {
+                Arrays.fill(samples, nanos);
+                sum = SAMPLES * nanos;
+            }
+            latest = (latest + 1) % SAMPLES;
+            sum += nanos - samples[latest];
+            samples[latest] = nanos;
+            least = Math.min(least, nanos);
+            leastSum = Math.min(leastSum, sum);
+            sampledAt = now;
+        }
+
+        RoundTrip roundTrip() {
+            long shortest = Long.MAX_VALUE;
+            long longest = 0;
+            for (long sample : samples) {
+                shortest = Math.min(shortest, sample);
+                longest = Math.max(longest, sample);
+            }
+            long excess = Math.max(0, Math.min(sum / SAMPLES, samples[latest]) - least);
+            // the least mean lies about halfway between the least sample and the usual mean
+            long variation = 2 * (leastSum / SAMPLES - least);
+            return new RoundTrip(
+                    least, shortest - least, Math.max(excess - variation, Math.min(excess, SHORT)), longest);
+        }
+    }
+
+    private final Peer[] peers;
+
+    /** For a member of a group of n. */
+    public RoundTrips(int n) {
+        peers = new Peer[n];
+        Arrays.setAll(peers, q -> new Peer());
+    }
+
+    /** What a batch that leaves now carries; null for most batches of a busy member. */
+    public @Nullable Timestamps toSend(int to, long now) {
+        Peer peer = peers[to];
+        boolean isDue = peer.sentAt == NONE || now - peer.sentAt >= SPACING;
+        if (!isDue && peer.offset == NONE) {
+            return null;
+        }
+        Timestamps timestamps = new Timestamps(isDue ? now : NONE, peer.offset == NONE ? NONE : now + peer.offset);
+        peer.sentAt = isDue ? now : peer.sentAt;
+        peer.offset = NONE;
+        return timestamps;
+    }
+
+    /** The member handles a batch with these times, after all that was queued before it. */
+    public void received(int from, Timestamps timestamps, long now) {
+        Peer peer = peers[from];
+        if (timestamps.sent() != NONE) {
+            peer.offset = timestamps.sent() - now;
+        }
+        // a fast clock at the peer, or a restart here, can give an echo from the future
+        long nanos = now - timestamps.echo();
+        if (timestamps.echo() != NONE && peer.sentAt != NONE && nanos >= 0 && nanos <= LONGEST) {
+            peer.sample(nanos, now);
+        }
+    }
+
+    /**
+     * The round trip with the longest queues, of those that were measured lately.
+     *
+     * @param lately for how long a measure counts, beyond the time that it takes to renew it
+     * @param longestQueue a member with a longer standing queue counts only if all have one
+     */
+    public Optional<RoundTrip> mostQueued(long lately, long longestQueue, long now) {
+        RoundTrip most = null;
+        RoundTrip quickest = null;
+        for (Peer peer : peers) {
+            RoundTrip it = peer.sampledAt == NONE ? null : peer.roundTrip();
+            if (it == null || now - peer.sampledAt > lately + it.longest() + SPACING) {
+                continue;
+            }
+            if (it.standing() <= longestQueue
+                    && (most == null || it.standing() + it.rise() > most.standing() + most.rise())) {
+                most = it;
+            }
+            if (quickest == null || it.standing() < quickest.standing()) {
+                quickest = it;
+            }
+        }
+        return Optional.ofNullable(most == null ? quickest : most);
+    }
+
+    /** The network has become slower: the present round trips have no queues. */
+    public void forgetLeast() {
+        for (Peer peer : peers) {
+            if (peer.sampledAt != NONE) {
+                peer.least += peer.roundTrip().standing();
+                peer.leastSum = peer.sum;
+            }
+        }
+    }
+}
