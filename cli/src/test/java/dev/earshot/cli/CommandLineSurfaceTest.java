@@ -318,8 +318,11 @@ class CommandLineSurfaceTest {
                     .sorted()
                     .toList()) {
                 Files.readAllLines(list).stream()
-                        // the default rule for catching up and the default timeout have changed, which affects times
+                        // the defaults for catching up, the timeout and the rules have changed, which affects times
                         // only
+                        .map(fact -> fact.matches(".*rules:? (starts as|states the default|defaults to) '?0\\.6'?")
+                                ? fact.replace("0.6", "0.7")
+                                : fact)
                         .map(fact -> fact.matches(".*catch-up.* (starts as|default|defaults to) '?first'?")
                                 ? fact.replace("first", "swift")
                                 : fact)

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -8,13 +9,22 @@ import org.jspecify.annotations.NullMarked;
 /** The defaults that earlier releases had. A study that was stored with one keeps it. */
 @NullMarked
 public final class LegacyDefaults {
-    /** The keys whose default has changed, each with its former one. */
+    /** The keys whose default has changed, each with a former one, the oldest first. */
     public static final List<Map.Entry<Key, String>> ALL = List.of(
             Map.entry(Key.TIMEOUT, "backoff(100ms, factor 2, cap 2s)"),
             Map.entry(Key.CATCH_UP, "first"),
-            Map.entry(Key.RULES, Key.RULES.ifUnnamed()));
+            Map.entry(Key.RULES, Key.RULES.ifUnnamed()),
+            Map.entry(Key.RULES, "0.6"));
 
     private LegacyDefaults() {}
+
+    /** All defaults that the key has had, the oldest first and today's last. */
+    public static List<String> history(Key key) {
+        return Stream.concat(
+                        ALL.stream().filter(it -> it.getKey() == key).map(Map.Entry::getValue),
+                        Stream.of(key.byDefault()))
+                .toList();
+    }
 
     /** The value for seeds: a file that leaves a key out keeps its seeds, and so is paired with its earlier runs. */
     static String inSeed(Key key, String value) {
@@ -25,10 +35,12 @@ public final class LegacyDefaults {
                 .orElse(value);
     }
 
-    /** The entries, with these values for the keys that they do not name. */
+    /** The entries, with the first of these values for each key that they do not name. */
     public static List<SettingLine> under(List<Map.Entry<Key, String>> defaults, List<SettingLine> entries) {
+        Map<Key, String> first = new LinkedHashMap<>();
+        defaults.forEach(it -> first.putIfAbsent(it.getKey(), it.getValue()));
         return Stream.concat(
-                        defaults.stream()
+                        first.entrySet().stream()
                                 .map(it -> SettingLine.of("", it.getKey().word(), List.of(it.getValue()))),
                         entries.stream())
                 .toList();

@@ -75,17 +75,18 @@ final class CompareCommand extends Question {
         return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), key, value));
     }
 
-    /** Adds the keys for which one folder has the default, and the other the default of an earlier release. */
+    /** Adds the keys for which the folders have the defaults of different releases. */
     private boolean addChangedDefaults(Console console, Set<Key> keys) {
         int given = keys.size();
-        for (Map.Entry<Key, String> former : LegacyDefaults.ALL) {
-            Key key = former.getKey();
-            if (isInEither(console, key, former.getValue())
-                    && isInEither(console, key, key.byDefault())
-                    && keys.add(key)) {
+        for (Key key :
+                LegacyDefaults.ALL.stream().map(Map.Entry::getKey).distinct().toList()) {
+            List<String> found = LegacyDefaults.history(key).stream()
+                    .filter(value -> isInEither(console, key, value))
+                    .toList();
+            if (found.size() > 1 && keys.add(key)) {
                 console.err()
-                        .println("note: " + key.word() + ": " + former.getValue()
-                                + ", the default of an earlier release, is compared with " + key.byDefault());
+                        .println("note: " + key.word() + ": " + found.get(0)
+                                + ", the default of an earlier release, is compared with " + found.get(1));
             }
         }
         return keys.size() > given;

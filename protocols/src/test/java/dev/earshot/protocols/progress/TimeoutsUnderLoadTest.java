@@ -57,10 +57,11 @@ class TimeoutsUnderLoadTest {
 
     @Tag("medium")
     @Test
-    void the_default_recovers_from_overload_and_a_plain_backoff_does_not() {
+    void the_default_recovers_from_overload_and_a_plain_backoff_without_the_window_does_not() {
         assertThat(afterAPause()).isLessThan(60);
         assertThat(afterAPause("timeout: elastic(50ms, 1.5, 2s)")).isLessThan(60);
-        assertThat(afterAPause("timeout: backoff(100ms, 2, 2s)")).isGreaterThan(1_000);
+        assertThat(afterAPause("rules: 0.6")).isLessThan(60);
+        assertThat(afterAPause("timeout: backoff(100ms, 2, 2s)", "rules: 0.6")).isGreaterThan(1_000);
     }
 
     private static long withoutACoordinator(String timeout, String rule, String rules) {

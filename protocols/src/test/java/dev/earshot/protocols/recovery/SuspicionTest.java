@@ -41,7 +41,7 @@ class SuspicionTest {
     @ParameterizedTest
     @CsvSource({
         "LastVoting,      3, 1, 25,  325, 25",
-        "LastVoting,      7, 2, 25, 1525, 25",
+        "LastVoting,      7, 2, 25, 1769, 25",
         "ShortLastVoting, 3, 1, 19,  319, 19",
         "Paxos,           3, 1, 13,  319, 19",
         "OneThirdRule,    4, 1, 13,  107, 13"

@@ -52,12 +52,12 @@ public record RuleSet(String row, int switches) {
     public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, PLAIN);
 
     /** The rules of a policy that names none. */
-    public static final RuleSet DEFAULT = RELEASE_0_6;
+    public static final RuleSet DEFAULT = RELEASE_0_7;
 
     /** The forms of rules, for messages. */
     public static final String FORMS =
             "those of a release, 0.5, 0.6 or 0.7, or plain for rounds without help; single rules"
-                    + " are switched as in 0.6 - fallback or plain + telling";
+                    + " are switched as in 0.7 - fallback or plain + telling";
 
     /** A sign and the word after it. The hyphen within a word is no sign. */
     private static final Pattern CHANGE = Pattern.compile("\\G\\s*([+-])\\s*([a-z]+(?:-[a-z]+)*)");

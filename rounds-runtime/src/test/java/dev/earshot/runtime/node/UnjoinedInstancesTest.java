@@ -34,8 +34,8 @@ class UnjoinedInstancesTest {
         assertThat(lone).extracting(Reply::kind).containsExactly(ABSENT);
         assertThat(group.decide(3, 8)).containsExactly(8, 8, 8);
         group.start(0);
-        // what it had sent before still counts
-        assertThat(group.decide(1, 8)).containsExactly(ABSENT, 7, 7);
+        // the others decide without it
+        assertThat(group.decide(1, 8)).containsExactly(ABSENT, 8, 8);
     }
 
     @Test
