@@ -141,7 +141,10 @@ final class Justification {
                 least = Math.min(least, intricacy);
             }
         }
-        (simplest == null ? junction.arguments() : List.of(simplest)).forEach(part -> follow(part, binding));
+        List<Term> reasons = simplest == null
+                ? junction.arguments()
+                : problem.hasKeys ? problem.loops.deciding(junction, simplest) : List.of(simplest);
+        reasons.forEach(part -> follow(part, binding));
     }
 
     /** A threshold asks no more of a count than to be reached, whatever the count is in the model. */

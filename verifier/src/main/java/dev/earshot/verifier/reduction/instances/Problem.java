@@ -37,6 +37,10 @@ final class Problem {
     final Definitions definitions;
     final ArgumentRoles roles;
     final LoopCounters counters;
+    final LoopFormulas loops = new LoopFormulas();
+
+    /** Whether the state has a collection whose keys are no processes. */
+    final boolean hasKeys;
 
     /** With their binders; the negated goal is the last. */
     final List<Labelled> premises;
@@ -57,7 +61,6 @@ final class Problem {
     private final Map<Function, Boolean> fixed = new HashMap<>();
     private final Set<Function> constrained = new HashSet<>();
     private final Map<Term, Integer> intricacies = new HashMap<>();
-    private final Map<List<Object>, List<Term>> lowerBounds = new HashMap<>();
     private final Set<Function> ofGoal = new HashSet<>();
     private @Nullable ValueKinds kinds;
 
@@ -70,6 +73,10 @@ final class Problem {
         definitions = new Definitions(formulas.subList(0, formulas.size() - 1), names);
         roles = new ArgumentRoles(plain.functions(), names, definitions);
         counters = new LoopCounters(names);
+        hasKeys = plain.functions().stream()
+                .filter(ValueKinds::isOfState)
+                .flatMap(it -> it.parameters().stream())
+                .anyMatch(it -> it != Sort.PID && it != Sort.BOOL);
         for (int i = 0; i < formulas.size(); i++) {
             Term named = given.get(i).formula();
             if (i == formulas.size() - 1) {
@@ -81,7 +88,7 @@ final class Problem {
                 collect(named, central, any -> true);
             } else if (isOfStart(formulas.get(i)) && !isOfStart(plain.goal().formula())) {
                 remote.add(named);
-            } else if (kinds().hasKeys() && boundsDefinedField(formulas.get(i))) {
+            } else if (hasKeys && boundsDefinedField(formulas.get(i))) {
                 remote.add(named);
             } else {
                 roots.add(named);
@@ -129,36 +136,6 @@ final class Problem {
                         .filter(side -> side.isInside() && !isFixed(side.count()))
                         .count()
                 > 1;
-    }
-
-    /**
-     * The terms of the state from which on the body may hold of this variable. If it holds of some index, it holds of a
-     * least one, which is often where a list ends. There are none if the variable has to be in a set.
-     */
-    List<Term> lowerBounds(NamedBinder some, int index) {
-        return lowerBounds.computeIfAbsent(List.of(some.name(), index), any -> {
-            Set<Term> bounds = new LinkedHashSet<>();
-            collectBounds(some.body(), true, some.variables().get(index), bounds);
-            return bounds.stream().anyMatch(it -> it.sort() == Sort.BOOL)
-                    ? List.of()
-                    : bounds.stream().filter(it -> !it.free().isEmpty()).toList();
-        });
-    }
-
-    /** Collects the bounds, and the tests of membership. */
-    private static void collectBounds(Term formula, boolean holds, Var variable, Set<Term> into) {
-        if (!(formula instanceof Apply apply) || !formula.free().contains(variable)) {
-            return;
-        }
-        if (apply.is(Operator.NOT) || apply.is(Operator.AND) || apply.is(Operator.OR)) {
-            apply.arguments().forEach(it -> collectBounds(it, holds != apply.is(Operator.NOT), variable, into));
-        } else if ((apply.is(Operator.LT) || apply.is(Operator.LE))
-                && variable.sort() == Sort.INT
-                && apply.argument(holds ? 1 : 0).equals(variable)) {
-            into.add(Terms.add(apply.argument(holds ? 0 : 1), Terms.integer(apply.is(Operator.LT) == holds ? 1 : 0)));
-        } else if (holds && ValueKinds.isOfState(apply.symbol())) {
-            into.add(apply);
-        }
     }
 
     /** A measure of how much the body says. */

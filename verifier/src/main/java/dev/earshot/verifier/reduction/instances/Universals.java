@@ -2,6 +2,7 @@ package dev.earshot.verifier.reduction.instances;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -42,6 +43,10 @@ final class Universals {
     private final Justification justification;
     private final Set<Cell> examined = new HashSet<>();
     private final Set<Long> counted = new HashSet<>();
+
+    /** The kinds of which a key was read. */
+    private final Set<Object> withKey = new HashSet<>();
+
     private final Map<Object, Domain> domains = new HashMap<>();
     private final boolean hasValueVariables;
 
@@ -125,6 +130,11 @@ final class Universals {
                 : problem.counters.isVariable(some, problem.schemes.variableOf(process.symbol()));
     }
 
+    /** The first key that is read is that of the goal. Further constants are the other slots of a loop that is written out. */
+    private int surchargeOfRead(Object kind, Term key) {
+        return withKey.add(kind) || !(key instanceof Literal) ? 0 : Costs.OFF_TOPIC;
+    }
+
     private int surchargeAsKey(Object kind) {
         return problem.kinds().isOfKeys(kind) ? Costs.UNREAD_KEY : 0;
     }
@@ -145,7 +155,8 @@ final class Universals {
                 agenda.at(instances.ancestry(argument).cost(), () -> admit(kind, argument));
             } else if (hasValueVariables && argument.sort() != Sort.PID && argument.sort() != Sort.BOOL) {
                 Object kind = problem.kinds().ofArgument(use.symbol(), i);
-                int surcharge = ValueKinds.isOfState(use.symbol()) ? 0 : surchargeAsKey(kind);
+                int surcharge =
+                        ValueKinds.isOfState(use.symbol()) ? surchargeOfRead(kind, argument) : surchargeAsKey(kind);
                 agenda.at(instances.ancestry(argument).cost() + surcharge, () -> admit(kind, argument));
             }
         }
@@ -192,7 +203,7 @@ final class Universals {
 
     private void bindToLowerBounds(Universal universal, Domain domain) {
         Binding binding = universal.binding();
-        for (Term bound : problem.lowerBounds(universal.named(), binding.firstUnbound())) {
+        for (Term bound : problem.loops.lowerBounds(universal.named(), binding.firstUnbound())) {
             long value = bound.free().stream().allMatch(it -> binding.of(it) != null)
                     ? valuation.of(bound, binding)
                     : Valuation.OPEN;

@@ -60,11 +60,6 @@ final class ValueKinds {
         return keys.contains(kind);
     }
 
-    /** Whether the state has a collection whose keys are no processes. */
-    boolean hasKeys() {
-        return !keys.isEmpty();
-    }
-
     Object ofResult(Symbol function) {
         return root(function);
     }
