@@ -48,12 +48,6 @@ final class CandidateLemma {
             }
         }
 
-        /** Whether it reads the entries of a collection. A proof from it takes more instances than one about fields. */
-        boolean speaksOfKeys() {
-            return Rewriting.functions(term()).stream()
-                    .anyMatch(it -> it.role() == Role.STATE && it.parameters().size() > 1);
-        }
-
         boolean relatesProcesses() {
             return term() instanceof Bind all && all.variables().contains(ClauseGrammar.Q);
         }

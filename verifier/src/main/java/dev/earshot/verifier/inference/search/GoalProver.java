@@ -1,6 +1,12 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.session.ProofMemory;
 import dev.earshot.verifier.smt.Outcome;
@@ -8,6 +14,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +37,9 @@ final class GoalProver {
 
     /** A proof of less effort is repeated without each of its doubtful lemmas. */
     private static final long CHEAP = 500_000;
+
+    private static final int INDICES_PER_REPEAT = 4;
+    private static final int MOST_REPEATS = 2;
 
     private final InductionGoals goals;
     private final Prover prover;
@@ -108,6 +118,31 @@ final class GoalProver {
                 .toList();
     }
 
+    /**
+     * A search by models goes on where the last one has ended. A loop up to a constant is written out, and its proof repeats for
+     * each index, so it gets further searches.
+     */
+    private static List<ProofStrategy> persistent(Sequent sequent) {
+        Set<Term> indices = new HashSet<>();
+        sequent.hypotheses()
+                .forEach(each -> Rewriting.visit(each.formula(), part -> {
+                    if (part instanceof Apply entry
+                            && entry.symbol() instanceof Function field
+                            && field.role() == Role.STATE) {
+                        entry.arguments().stream()
+                                .filter(Literal.class::isInstance)
+                                .forEach(indices::add);
+                    }
+                }));
+        List<ProofStrategy> all = new ArrayList<>(Stream.concat(first(sequent).stream(), byModels(sequent))
+                .distinct()
+                .toList());
+        for (int i = Math.min(MOST_REPEATS, indices.size() / INDICES_PER_REPEAT); i > 0; i--) {
+            byModels(sequent).reduce((one, later) -> later).ifPresent(all::add);
+        }
+        return all;
+    }
+
     private static Stream<ProofStrategy> byModels(Sequent sequent) {
         return ProofStrategy.TABLE.stream()
                 .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS) && it.appliesTo(sequent));
@@ -122,13 +157,7 @@ final class GoalProver {
         }
         Outcome outcome = switch (attempt) {
             case GLANCE -> memory.briefly(prover, sequent, first(sequent));
-            case PERSISTENT ->
-                memory.briefly(
-                        prover,
-                        sequent,
-                        Stream.concat(first(sequent).stream(), byModels(sequent))
-                                .distinct()
-                                .toList());
+            case PERSISTENT -> memory.briefly(prover, sequent, persistent(sequent));
             case BRIEF -> memory.briefly(prover, sequent, ProofStrategy.TABLE);
             case LONG -> memory.atLength(prover, sequent, least);
         };

@@ -69,9 +69,7 @@ final class ProofEscalation {
         // in a small group every number is bounded, whatever the lemmas say
         List<CandidateLemma.AtPoint> lean =
                 joined(goal.support, free.stream().filter(this::isBound).toList());
-        Attempt first = goal.support.stream().anyMatch(CandidateLemma.AtPoint::speaksOfKeys)
-                ? Attempt.PERSISTENT
-                : Attempt.GLANCE;
+        Attempt first = goal.speaksOfKeys() ? Attempt.PERSISTENT : Attempt.GLANCE;
         if (isProved(goal, lean, first)) {
             return true;
         }

@@ -1,5 +1,9 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -9,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A node of the proof graph: a goal, and the lemmas from which it seems to follow. */
 final class ProofGraphNode {
@@ -62,6 +67,14 @@ final class ProofGraphNode {
     /** The lemmas with which small groups have shown no counterexample. */
     List<CandidateLemma.AtPoint> assumed() {
         return SupportingLemmaFinder.joined(support, perhaps);
+    }
+
+    /** Whether it reads an array or a map, or its lemmas read any collection. Its proof then takes more instances. */
+    boolean speaksOfKeys() {
+        Stream<Function> own = form.sequent().functions().stream()
+                .filter(it -> it.parameters().stream().anyMatch(sort -> sort != Sort.PID));
+        return Stream.concat(own, support.stream().flatMap(it -> Rewriting.functions(it.term()).stream()))
+                .anyMatch(it -> it.role() == Role.STATE && it.parameters().size() > 1);
     }
 
     void reopen() {
