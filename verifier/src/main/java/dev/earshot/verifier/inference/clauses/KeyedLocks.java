@@ -4,6 +4,7 @@ import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -98,9 +99,8 @@ final class KeyedLocks {
     }
 
     private void addLocks(Slot outcome, Vote entry) {
-        if (entry.value().isKey()
-                && !entry.ballot().isKey()
-                && entry.value().keys().size() == 1) {
+        boolean isMap = entry.key().keys().size() == 1;
+        if (isMap && entry.value().isKey()) {
             Map<Var, Term> atOutcome = Map.of(P, Q, (Var) entry.value().term(), outcome.term());
             addLocks(
                     outcome,
@@ -108,20 +108,31 @@ final class KeyedLocks {
                     Rewriting.substitute(entry.ballot().term(), atOutcome),
                     entry);
         }
-        for (Slot value : fields) {
-            for (Slot ballot : areAlike(value, outcome) ? fields : List.<Slot>of()) {
-                if (isNumber(ballot)
-                        && landmarks.writers(ballot.function()).equals(landmarks.writers(value.function()))
-                        && !landmarks.kinds.areApart(
-                                ballot.term(), entry.ballot().term())) {
-                    Term own = ballot.ofQ().term();
-                    Term holds = grammar.start(ballot)
-                            .map(start -> Terms.and(Terms.lt(start, own), outcome.isSameAs(value.ofQ())))
-                            .orElse(outcome.isSameAs(value.ofQ()));
-                    addLocks(outcome, holds, own, entry);
-                }
+        for (Slot ballot : fields.stream().filter(it -> mayRank(it, entry)).toList()) {
+            Term own = ballot.ofQ().term();
+            Term hasVoted =
+                    grammar.start(ballot).map(start -> Terms.lt(start, own)).orElse(Literal.TRUE);
+            fields.stream()
+                    .filter(value -> areAlike(value, outcome) && areWrittenTogether(ballot, value))
+                    .forEach(
+                            value -> addLocks(outcome, Terms.and(hasVoted, outcome.isSameAs(value.ofQ())), own, entry));
+            if (isMap && entry.ballot().isKey()) {
+                // the field points at the entry that is the vote
+                Term has = Rewriting.substitute(
+                        entry.ballot().exists(),
+                        Map.of(P, Q, (Var) entry.ballot().term(), own));
+                addLocks(outcome, Terms.and(hasVoted, has), own, entry);
             }
         }
+    }
+
+    private boolean mayRank(Slot field, Vote entry) {
+        return isNumber(field)
+                && !landmarks.kinds.areApart(field.term(), entry.ballot().term());
+    }
+
+    private boolean areWrittenTogether(Slot one, Slot other) {
+        return landmarks.writers(one.function()).equals(landmarks.writers(other.function()));
     }
 
     /** A process may look only at its own entries before it votes, or at those of others too. */

@@ -182,10 +182,12 @@ final class StateSlots {
         if (level.length().isPresent()) {
             Term length = part.instance(level.length().get(), outer);
             single.addAll(indices(length));
-            landmarks.indices.getOrDefault(level.collection(), Set.of()).stream()
-                    .limit(SHORT_ARRAY)
-                    .forEach(single::add);
             isQuantified = PredicateMiner.isSmall(length) && !isShort(length);
+            Set<Term> constants = landmarks.indices.getOrDefault(level.collection(), Set.of());
+            // a loop up to a constant reads each index, and singles none out
+            if (!isQuantified || constants.size() <= SHORT_ARRAY) {
+                constants.stream().limit(SHORT_ARRAY).forEach(single::add);
+            }
         } else if (!level.type().isRecord()) {
             single.addAll(fieldsAsKeys(part, level));
             if (sort == Sort.PID) {

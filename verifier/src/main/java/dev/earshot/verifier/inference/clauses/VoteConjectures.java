@@ -5,6 +5,7 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.inference.clauses.ConjectureList.Test;
 import dev.earshot.verifier.inference.clauses.RoundHints.Vote;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -106,6 +107,34 @@ final class VoteConjectures {
                             offer.isMade(),
                             Test.same(offer.value(), value).not()),
                     Test.below(offer.ballot(), ballot));
+        }
+        if (chosen.keys().isEmpty() && ballot.keys().isEmpty()) {
+            hints.instancesOf(value).stream()
+                    .filter(it -> !it.term().equals(ballot.term()))
+                    .forEach(instance -> instanceLock(value, settled, chosen, ballot, instance));
+        }
+    }
+
+    /**
+     * The fields hold a vote for one instance at a time, and a collection the outcomes of all. Who has left an instance casts no
+     * further vote in it, and so counts for the lock like one with a later vote.
+     */
+    private void instanceLock(Slot outcome, List<Test> settled, Slot chosen, Slot ballot, Slot instance) {
+        Term key = outcome.keys().get(0);
+        Test isAt = Test.of(Terms.eq(key, instance.term()));
+        int hasLeft = list.surely(Test.of(Terms.lt(key, instance.term())).ofQ());
+        int isThere = list.surely(isAt.ofQ());
+        for (int threshold : hints.thresholds(later(ballot))) {
+            list.implies(
+                    settled,
+                    new Count.Quorum(
+                            threshold,
+                            hasLeft,
+                            isThere,
+                            list.surely(hints.hasMoved(ballot).ofQ())));
+            list.implies(
+                    with(settled, isAt, Test.same(chosen, outcome).not()),
+                    new Count.Quorum(threshold, hasLeft, isThere, list.surely(later(ballot))));
         }
     }
 

@@ -28,17 +28,21 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
     @Override
     protected void init(Integer input) {
         command = input;
-        ballots = new int[n()];
+        ballots = new int[slots()];
         Arrays.fill(ballots, -1);
-        values = new int[n()];
-        proposals = new int[n()];
-        learnt = new boolean[n()];
-        log = new int[n()];
+        values = new int[slots()];
+        proposals = new int[slots()];
+        learnt = new boolean[slots()];
+        log = new int[slots()];
     }
 
     @Override
     protected List<Round<?>> rounds() {
         return List.of(new Promise(), new Accept(), new Learn());
+    }
+
+    int slots() {
+        return n();
     }
 
     int rank(Votes votes, int slot) {
@@ -57,7 +61,7 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
             if (!in.isMajority()) {
                 return;
             }
-            for (int s = 0; s < n(); s++) {
+            for (int s = 0; s < slots(); s++) {
                 int slot = s;
                 Votes best = in.maxBy(m -> rank(m, slot));
                 proposed = s + 1;
@@ -84,7 +88,7 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
                 return;
             }
             Decrees decrees = in.from(coord());
-            for (int s = 0; s < n() && s < decrees.count(); s++) {
+            for (int s = 0; s < slots() && s < decrees.count(); s++) {
                 ballots[s] = phase();
                 values[s] = decrees.values()[s];
             }
@@ -99,7 +103,7 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
 
         @Override
         public void update(Mailbox<Votes> in) {
-            for (int s = 0; s < n(); s++) {
+            for (int s = 0; s < slots(); s++) {
                 int slot = s;
                 Mailbox<Votes> current = in.where(m -> m.ballots()[slot] == phase());
                 if (current.isMajority()) {
@@ -113,7 +117,7 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
     static <P extends SlotArrays> void claim(Spec<P> spec) {
         spec.property(
                 "agreement",
-                g -> g.forAll(p -> g.forAll(q -> IntStream.range(0, g.n())
+                g -> g.forAll(p -> g.forAll(q -> IntStream.range(0, p.slots())
                         .allMatch(s -> !p.learnt[s] || !q.learnt[s] || p.log[s] == q.log[s]))));
     }
 
@@ -121,6 +125,21 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
         @Override
         public void specify(Spec<SlotArrays> spec) {
             claim(spec);
+        }
+    }
+
+    /** The reader writes out the loops over so few slots. */
+    public static final class Five extends SlotArrays {
+        @Override
+        int slots() {
+            return 5;
+        }
+
+        static final class Claims implements Specification<Five> {
+            @Override
+            public void specify(Spec<Five> spec) {
+                claim(spec);
+            }
         }
     }
 
