@@ -41,6 +41,12 @@ public sealed interface Outcome {
         public Unknown {
             premises = List.copyOf(premises);
         }
+
+        /** Whether an attempt used up its budget, so that a larger one may find a proof. */
+        public boolean isExhausted() {
+            // a released record cannot get a further component
+            return reason.matches("the budget of \\d+ units is exhausted");
+        }
     }
 
     /**

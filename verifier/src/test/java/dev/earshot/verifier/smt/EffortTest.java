@@ -44,7 +44,7 @@ class EffortTest {
         assertThat(new Prover(little).proveForAll(sequent))
                 .isInstanceOfSatisfying(
                         Outcome.Unknown.class,
-                        open -> assertThat(open.reason()).matches("the budget of \\d+ units is exhausted"));
+                        open -> assertThat(open.isExhausted()).isTrue());
         assertThat(new Prover(little.times(100)).proveForAll(sequent)).isInstanceOf(Outcome.Proved.class);
     }
 
