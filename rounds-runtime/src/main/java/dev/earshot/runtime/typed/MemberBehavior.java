@@ -194,6 +194,8 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
                 return new RunningMember<>(context, setup).behavior();
             } catch (RuntimeException e) {
                 return new FailedStart<>(context, setup.name(), e).behavior();
+            } catch (Exception checked) {
+                return new FailedStart<>(context, setup.name(), new IllegalStateException(checked)).behavior();
             }
         });
     }

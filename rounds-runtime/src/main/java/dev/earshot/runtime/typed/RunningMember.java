@@ -123,7 +123,8 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
                             system.settings().config().getString("earshot.shutdown-phase"),
                             "stop " + setup.name(),
                             (Supplier<CompletionStage<Done>>) this::stop);
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
+            // the user's supplier may be in a language without checked exceptions
             waker.close();
             processes.release(setup, predecessor);
             throw e;

@@ -356,6 +356,35 @@ class MemberBehaviorTest {
         assertThat(stream.toCompletableFuture().join()).isEqualTo(new Decision<>(0, 2, "b"));
     }
 
+    /** As code in Scala or Kotlin does. */
+    @SuppressWarnings("unchecked")
+    private static <T extends Throwable> void throwUnchecked(Throwable thrown) throws T {
+        throw (T) thrown;
+    }
+
+    @Tag("medium")
+    @Test
+    void a_member_starts_after_its_disk_supplier_has_thrown_a_checked_exception() {
+        AtomicBoolean hasThrown = new AtomicBoolean();
+        var builder = voting().disk(() -> {
+            if (!hasThrown.getAndSet(true)) {
+                throwUnchecked(new IOException("not mounted"));
+            }
+            return new MemoryDisk();
+        });
+        var backoff = SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofMillis(100), 0);
+
+        var member =
+                kit.spawn(Behaviors.supervise(builder.create("votes", 1, 0)).onFailure(backoff));
+
+        await(
+                kit,
+                () -> propose(kit, member, 1, "a")
+                        .exceptionally(any -> "")
+                        .join()
+                        .equals("a"));
+    }
+
     @Tag("medium")
     @Test
     void a_member_that_cannot_start_stops_even_if_its_supervisor_resumes() {
