@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -54,6 +55,8 @@ public final class DecisionCatchUp {
 
     private InstanceSet endedLongAgo = InstanceSet.exact();
     private long nextSample = Long.MIN_VALUE;
+    private final AscendingResults pages = new AscendingResults(MOST_RESULTS);
+
     private boolean asks;
     private long nextQuestion = Long.MIN_VALUE;
     private long waitingSince;
@@ -109,14 +112,15 @@ public final class DecisionCatchUp {
             } else if (it.part() instanceof CatchUpMessage.Result result && tells && result.value() != null) {
                 answering.put(it.from(), now);
                 waitingSince = answers.containsKey(it.from()) ? waitingSince : now;
-                if (!history.isKnown(result.instance())) {
-                    learned++;
-                    host.learn(it.from(), new InstanceId(history.group, result.instance()), result.value());
+                if (history.learning) {
+                    pages.add(it.from(), result.instance(), result.value());
+                } else {
+                    learn(it.from(), result.instance(), result.value());
                 }
             }
         }
         received.clear();
-        questions.forEach(this::answer);
+        questions.forEach((from, missing) -> answer(from, missing, now));
         boolean due = now >= nextQuestion
                 || (learned >= MOST_RESULTS && answered)
                 || history.known.runs() - runsAsked > MOST_UNASKED_RUNS;
@@ -124,8 +128,29 @@ public final class DecisionCatchUp {
             ask(now);
         }
         if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
+            boolean hasFullPage = learnPages();
             settle();
+            if (hasFullPage) {
+                ask(now);
+            }
         }
+    }
+
+    private void learn(int from, long instance, Object result) {
+        if (!history.isKnown(instance)) {
+            learned++;
+            host.learn(from, new InstanceId(history.group, instance), result);
+        }
+    }
+
+    /** Learns what the peers have sent with their answers, and returns whether more may follow. */
+    private boolean learnPages() {
+        SortedMap<Long, AscendingResults.Told> results = pages.take();
+        long lowest = results.isEmpty() ? 0 : history.lowestIfFull();
+        // a peer that answers late must not evict higher results with its old ones
+        results.headMap(lowest).keySet().forEach(instance -> history.known.add(instance, instance));
+        results.tailMap(lowest).forEach((instance, told) -> learn(told.from(), instance, told.value()));
+        return results.size() >= MOST_RESULTS;
     }
 
     private void ask(long now) {
@@ -180,7 +205,7 @@ public final class DecisionCatchUp {
         return set;
     }
 
-    private void answer(int to, InstanceSet missing) {
+    private void answer(int to, InstanceSet missing, long now) {
         MemberMachine<?> machine = history.machine.get();
         InstanceSet known = missing.and(history.known);
         InstanceSet held = undecided(it -> true).and(known).without(history.stalled);
@@ -199,9 +224,21 @@ public final class DecisionCatchUp {
                 }
             }
         }
+        if (host.hadSilentPeerSince(now - STALLED) && runsOneLeftBy(to, missing)) {
+            // it may be decided once the silent peer is heard, and a new incarnation learns on while it has no answer
+            return;
+        }
         InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
         InstanceSet barred = missing.and(history.barred).without(known).coarsen(MOST_ANSWERED_RUNS);
         send(to, new CatchUpMessage.Answer(held.coarsen(MOST_ANSWERED_RUNS), forgotten, barred, machine.usedUpTo()));
+    }
+
+    private boolean runsOneLeftBy(int peer, InstanceSet instances) {
+        MemberMachine<?> machine = history.machine.get();
+        return undecided(it -> machine.isDesertedBy(it.name.instance(), peer))
+                        .and(instances)
+                        .runs()
+                > 0;
     }
 
     /** An instance whose result cannot be told may linger for ever, so a peer gets a limited time to take part. */

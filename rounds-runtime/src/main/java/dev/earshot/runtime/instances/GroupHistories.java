@@ -1,6 +1,7 @@
 package dev.earshot.runtime.instances;
 
 import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.wire.BarMessage;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.InstanceBar;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * The histories of a member's groups. Group 0 can catch up at any time. The others do so only in a new incarnation, a
@@ -82,8 +84,29 @@ public final class GroupHistories {
         barred.groups().forEach(this::learnBarred);
     }
 
+    /** Takes up what the journal has of the group, and goes on learning. */
+    public void recover(int group, Recovered kept) {
+        InstanceSet used = InstanceSet.exact();
+        kept.used().forEachRange((first, last) -> {
+            heard.add(first, last);
+            of(group).heardOf(first, last);
+            used.add(first, last);
+        });
+        // the journal counts old gaps as used, but while nothing is evicted each learned instance has its result
+        InstanceSet unlearned = InstanceSet.exact();
+        if (kept.results().size() < retained && of(group).barred.runs() > 0) {
+            InstanceSet held = InstanceSet.exact();
+            Stream.concat(kept.results().keySet().stream(), kept.live().keySet().stream())
+                    .sorted()
+                    .forEach(instance -> held.add(instance, instance));
+            unlearned = of(group).barred.without(held);
+        }
+        of(group).known.addAll(used.without(unlearned));
+        learnBarred(group);
+    }
+
     /** The member is to learn the results of the group's barred instances. */
-    public void learnBarred(int group) {
+    private void learnBarred(int group) {
         InstanceHistory history = of(group);
         history.learning = history.barred.runs() > 0;
         if (history.learning && group > 0) {

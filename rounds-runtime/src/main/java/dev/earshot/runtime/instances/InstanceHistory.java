@@ -3,6 +3,7 @@ package dev.earshot.runtime.instances;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
@@ -83,9 +84,10 @@ public final class InstanceHistory {
         return barred;
     }
 
-    /** Whether the instance is barred, and its result was neither learned nor found to be lost. */
-    public boolean isUnlearned(long instance) {
-        return barred.contains(instance, instance) && !isKnown(instance);
+    /** The lowest number of a retained result if a further one would evict one, and else 0. */
+    long lowestIfFull() {
+        SortedMap<Long, Object> results = machine.get().results();
+        return results.size() >= retained ? results.firstKey() : 0;
     }
 
     boolean isKnown(long instance) {

@@ -39,16 +39,21 @@ public final class InstanceLookups {
     private final PeerPort port;
     private final Map<Long, Lookup> open = new LinkedHashMap<>();
     private PidSet suspected = PidSet.empty();
-    private long lastTicket;
+    private long nextTicket;
     private long nextRepeat = Long.MIN_VALUE;
 
-    /** @param tells whether the result of one process stands for all */
+    /**
+     * @param tells whether the result of one process stands for all
+     * @param firstTicket is random, since a late answer to a question of an earlier start must match no lookup
+     */
     public InstanceLookups(
             PidSet peers,
             boolean tells,
             OpenInstances<?> undecided,
             IntFunction<MemberMachine<?>> machines,
-            PeerPort port) {
+            PeerPort port,
+            long firstTicket) {
+        this.nextTicket = firstTicket;
         this.peers = peers;
         this.tells = tells;
         this.undecided = undecided;
@@ -76,7 +81,7 @@ public final class InstanceLookups {
 
     /** @param then gets the findings once, at once or in a later turn */
     void ask(InstanceId name, long now, Consumer<Findings> then) {
-        var question = new LookupMessage.Question(++lastTicket, name.group(), name.instance());
+        var question = new LookupMessage.Question(nextTicket++, name.group(), name.instance());
         Lookup lookup = new Lookup(question, now, new Findings(new TreeMap<>()), then);
         open.put(question.ticket(), lookup);
         sendOrEnd(lookup, now);

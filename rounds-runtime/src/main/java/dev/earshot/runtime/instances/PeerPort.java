@@ -17,4 +17,7 @@ public interface PeerPort {
     default boolean isBefore(int version, int peer) {
         return wire(peer) > 0 && wire(peer) < version;
     }
+
+    /** Whether some peer was silent at this time or later. */
+    boolean hadSilentPeerSince(long time);
 }

@@ -469,6 +469,11 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         return it != null && it.result == null && !it.gone.isEmpty();
     }
 
+    /** Whether the instance is {@linkplain #isDeserted deserted} by this peer. */
+    public boolean isDesertedBy(long number, int peer) {
+        return isDeserted(number) && live.get(number).gone.contains(peer);
+    }
+
     /** The machine of a live instance. The caller must not change it. */
     public Optional<RoundMachine<P>> machine(long number) {
         return Optional.ofNullable(live.get(number)).map(it -> it.machine);

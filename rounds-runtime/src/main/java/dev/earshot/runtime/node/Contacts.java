@@ -30,6 +30,7 @@ final class Contacts {
 
     private PidSet silent = PidSet.empty();
     private PidSet suspected = PidSet.empty();
+    private long lastSilence = Long.MIN_VALUE;
     private List<String> saidSilent;
 
     Contacts(int n, int self, PeerAdmission links, Notices notices) {
@@ -83,7 +84,13 @@ final class Contacts {
                 judge();
             }
         }
+        lastSilence = silent.isEmpty() ? lastSilence : now;
         return suspected;
+    }
+
+    /** When some process was last silent; the lowest long if none ever was. */
+    long lastSilence() {
+        return lastSilence;
     }
 
     /**

@@ -86,6 +86,10 @@ final class FrameOutbox {
         return links.isLinked(peer) ? links.version(peer) : 0;
     }
 
+    long lastSilence() {
+        return contacts.lastSilence();
+    }
+
     private void send(int to) {
         if (links.version(to) == 1) {
             Wire.writeHeader(self, links.token(to), scratch);

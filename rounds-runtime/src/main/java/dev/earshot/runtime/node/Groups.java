@@ -107,6 +107,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             Notices notices,
             NodeAssertions invariants,
             long seed,
+            long firstTicket,
             long now,
             ObjLongConsumer<Reply> told) {
         this.count = blueprint.groups;
@@ -129,7 +130,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (settings.sharesInputs()) {
             histories.learnMissed();
         }
-        this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this);
+        this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
         this.reads = new DecisionReads(tells, lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
@@ -212,8 +213,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     void recover(int group, Recovered kept) {
-        kept.used().forEachRange((first, last) -> histories.started(group, first, last));
-        histories.learnBarred(group);
+        histories.recover(group, kept);
         recovered = Math.max(recovered, kept.live().size());
         machine(group).recover(kept, instance -> open(new InstanceId(group, instance), null, settings.self()), now);
         bar(machine(group), group);
@@ -285,18 +285,20 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     /** Answers a proposal in an instance that cannot start. If that is barred, a peer may have the result. */
     private void answerUsed(InstanceId name, Consumer<Reply> asker) {
-        if (histories.of(name.group()).isUnlearned(name.instance())
+        // the peers may have decided it even after this member had counted it as lost
+        if (histories.of(name.group()).barred().contains(name.instance(), name.instance())
                 && lookups.size() < LOOKUPS_PER_PLACE * settings.mostInstances()) {
-            reads.read(name, now, state -> answerFromMemory(name, asker));
+            reads.read(name, now, state -> answerFromMemory(name, state.result(), asker));
         } else {
-            answerFromMemory(name, asker);
+            answerFromMemory(name, null, asker);
         }
     }
 
-    private void answerFromMemory(InstanceId name, Consumer<Reply> asker) {
+    /** @param read the result that a lookup has found; null if there is none */
+    private void answerFromMemory(InstanceId name, Object read, Consumer<Reply> asker) {
         // a result that is not kept yet is among the undecided
         UndecidedInstance<P> it = undecided.get(name);
-        Object result = machine(name.group()).result(name.instance());
+        Object result = read != null ? read : machine(name.group()).result(name.instance());
         if (it != null) {
             it.ask(asker);
         } else if (result == null) {
@@ -357,6 +359,11 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     @Override
     public int wire(int peer) {
         return outbox.version(peer);
+    }
+
+    @Override
+    public boolean hadSilentPeerSince(long time) {
+        return outbox.lastSilence() >= time;
     }
 
     @Override

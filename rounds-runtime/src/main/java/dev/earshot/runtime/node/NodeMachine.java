@@ -140,6 +140,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 invariants,
                 // the lower half decides the common coin, and is the same at all members
                 probe == null ? random.nextLong() << Integer.SIZE : probe.seed(),
+                random.nextLong(),
                 now,
                 this::outcome);
         this.intake = new InboundFrameQueue(settings.intakeBytes());

@@ -14,7 +14,7 @@ public sealed interface LookupMessage extends Frame.Extension {
     /** The version of the wire that has them. */
     int SINCE = 4;
 
-    /** @param ticket unique in one start of the sender */
+    /** @param ticket unique over all starts of the sender */
     record Question(long ticket, int group, long instance) implements LookupMessage {}
 
     /** The state of the instance after the question with this ticket had arrived. */
