@@ -180,6 +180,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
 
     /** Lets the current event take effect, and begins the earliest waiting message or timer. */
     private void compute(MemberMachine<P> member, long now) {
+        long freeSince = computes ? busyUntil : now;
         if (computes) {
             computes = false;
             long timer = member.dueTimer(now);
@@ -189,9 +190,11 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
                 member.expireTimer(now);
             }
         }
-        if (delayed.next() <= now || member.dueTimer(now) <= now) {
+        long due = Math.min(delayed.next(), member.dueTimer(now));
+        if (due <= now) {
             computes = true;
-            busyUntil = now + computing;
+            // in real time ticks come late, which must not lower the rate of a process with a queue
+            busyUntil = Math.max(freeSince, due) + computing;
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.faults.Clocks;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.monitor.Conformance;
@@ -130,6 +131,26 @@ class MemberMachineTest {
             deliver();
         }
         now = end;
+    }
+
+    @Test
+    void a_computing_process_keeps_its_rate_if_its_ticks_come_late() {
+        faults.clocks(Clocks.exact(3).withComputing(0, Duration.ofMillis(4)));
+        group(3, RoundPolicy.timeout(Duration.ofSeconds(10)));
+        for (int number = 1; number <= 50; number++) {
+            start(number);
+        }
+        deliver();
+        MemberMachine<?> coordinator = members.get(0);
+        assertThat(coordinator.held()).isEqualTo(100);
+
+        for (long time = 0; time <= 200_000_000; time += 10_000_000) {
+            while (coordinator.nextTick() <= time) {
+                coordinator.tick(time);
+            }
+        }
+
+        assertThat(coordinator.held()).isEqualTo(50);
     }
 
     private long next() {
