@@ -175,20 +175,53 @@ class RetryWindowTest {
     }
 
     @Tag("medium")
-    @Test
-    void nor_do_instances_that_too_few_have_joined() {
-        Protocol<?> protocol = setting("OneThirdRule", 3).protocol();
+    @ParameterizedTest
+    @CsvSource({"OneThirdRule, 3", "LastVoting, 5"})
+    void nor_do_instances_that_too_few_have_joined(String algorithm, int n) {
         SeparateMembers<?> group = new SeparateMembers<>(
-                protocol, Collections.nCopies(3, RuleSet.RELEASE_0_7), (from, to, now) -> 5 * MILLISECOND);
-        for (int instance = 1; instance <= 6; instance++) {
-            group.start(instance % 3, instance, 0);
-            group.start((instance + 1) % 3, instance, 1);
+                setting(algorithm, n).protocol(),
+                Collections.nCopies(n, RuleSet.RELEASE_0_7),
+                (from, to, now) -> 5 * MILLISECOND);
+        for (int instance = 1; instance <= 60; instance++) {
+            group.start(instance % n, instance, 0);
+            group.start((instance + 1) % n, instance, 1);
+            group.runUntil(() -> false, instance * SECOND / 4);
         }
-        group.runUntil(() -> false, 10 * SECOND);
+        group.runUntil(() -> false, 30 * SECOND);
 
-        IntStream.range(0, 3).forEach(p -> group.start(p, 1_000, p));
+        for (long instance = 1_000; instance < 1_010; instance++) {
+            long number = instance;
+            IntStream.range(0, n).forEach(p -> group.start(p, number, p));
 
-        assertThat(group.runUntil(() -> isDecided(group, 1_000), 200 * SECOND)).isTrue();
+            assertThat(group.runUntil(() -> isDecided(group, number), group.now() + 50 * MILLISECOND))
+                    .as("instance %d", number)
+                    .isTrue();
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void a_delay_that_becomes_longer_is_not_taken_for_a_queue() {
+        SeparateMembers<?> group = three((from, to, now) -> (now < 2 * SECOND ? 5 : 900) * MILLISECOND);
+        for (int instance = 1; instance <= 200; instance++) {
+            for (int p = 0; p < 3; p++) {
+                group.start(p, instance, p);
+            }
+            group.runUntil(() -> false, instance * 50L * MILLISECOND);
+        }
+
+        assertThat(group.runUntil(() -> isDecided(group, 200), 14 * SECOND)).isTrue();
+    }
+
+    @Tag("medium")
+    @Test
+    void timeouts_that_a_pause_has_stretched_become_short_again_although_the_coordinator_is_dead() {
+        LoadedGroup<?> group =
+                LoadedGroup.of(setting("LastVoting", 5, "delay: regions", "crash: p0", "pause: p1@2s..8s + p2@2s..8s"));
+        group.load(15);
+        group.runUntil(40);
+
+        assertThat(group.open()).isLessThan(18);
     }
 
     @Tag("medium")

@@ -292,7 +292,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
      */
     @Internal
     public void expectWait(long nanos) {
-        expectedWait = nanos;
+        expect(nanos);
     }
 
     /**

@@ -88,7 +88,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** How long earlier instances have had to wait in a round; usually 0. */
     private long leastWait;
     /** How long the member now expects a round to wait; 0 unless it has bounded its instances. */
-    long expectedWait;
+    private long expectedWait;
     /** How far the policy would back off when the timeouts were last released, up to {@link #FAR}. */
     long largestTimeout;
     /** Set with the default {@link #pacing}. */
@@ -168,7 +168,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         hasty = null;
         isDormant = false;
         isCalled = false;
-        expectedWait = 0;
+        expect(0);
         running = NONE;
         status = Status.NEW;
     }
@@ -265,13 +265,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /**
      * A synchronous algorithm needs equal timeouts. An instance that was interrupted or has fallen back may have waited
-     * for an outage, and one under a bound that is past its first attempt may have waited for the timers of other members.
+     * for an outage.
      */
     private boolean teachesPolicy() {
-        boolean mayHaveWaitedForPlace =
-                (wasHeld || expectedWait > 0) && (timing.hasExpired() || order.phase(current) > 0);
         boolean isTaughtByMemory = context.memory != null && hasFallenBack();
-        return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !mayHaveWaitedForPlace && !isTaughtByMemory;
+        return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !isTaughtByMemory;
     }
 
     private boolean hasFallenBack() {
@@ -520,6 +518,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
+    /** A wait beyond one round trip is one for the places or timers of other members, and teaches the policy nothing. */
+    void expect(long wait) {
+        expectedWait = wait;
+        timing.learnAtMost(wait == 0 ? Long.MAX_VALUE : wait / 2);
+    }
+
     /** A timeout would spoil a round whose messages are only queued, and add to the queues. */
     private boolean stretchesTimeout() {
         long much = timeout + timeout / 4;
@@ -656,6 +660,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         attempt.release(now);
         timing.resumed(now);
         timing.clear();
+        expect(leastTimeout);
         leastWait = Math.max(leastTimeout, context.memory == null ? 0 : context.memory.leastWait());
         arm();
         largestTimeout = timing.nanosAtLeast(current, kind, FAR * timeout);

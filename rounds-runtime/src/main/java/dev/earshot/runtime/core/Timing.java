@@ -44,6 +44,7 @@ public final class Timing {
     private final boolean hears;
 
     private int expired;
+    private long longestSample = Long.MAX_VALUE;
     /** Whether the policy has been asked something and has not answered. */
     private boolean asking;
 
@@ -61,6 +62,11 @@ public final class Timing {
     void clear() {
         expired = 0;
         asking = false;
+    }
+
+    /** The policy is told of no longer wait than this. */
+    void learnAtMost(long nanos) {
+        longestSample = nanos;
     }
 
     /** Whether a timer has run out since {@link #clear}. */
@@ -150,7 +156,7 @@ public final class Timing {
         long waited = opened == null ? 0 : now - opened[round & REMEMBERED - 1];
         if (waited > 0) {
             asking = true;
-            timeouts.observed(kind, waited);
+            timeouts.observed(kind, Math.min(waited, longestSample));
             asking = false;
         }
     }
@@ -161,7 +167,7 @@ public final class Timing {
             return;
         }
         asking = true;
-        timeouts.heard(kind, from, Math.max(0, now - opened[round & REMEMBERED - 1]));
+        timeouts.heard(kind, from, Math.max(0, Math.min(now - opened[round & REMEMBERED - 1], longestSample)));
         asking = false;
     }
 

@@ -20,9 +20,6 @@ final class LiveInstance<P extends RoundProcess<?, ?>> {
     /** The processes that have left the instance for good. */
     PidSet gone = PidSet.empty();
 
-    /** Whether the window has noticed that it takes too long. */
-    boolean isSlow;
-
     int timerRound;
     long deadline;
     /** Its key in the heap, at most {@link #deadline}. The place is -1 while it is not in the heap. */

@@ -37,7 +37,6 @@ final class MachinePool<P extends RoundProcess<?, ?>> {
         it.instance = null;
         it.result = null;
         it.reported = false;
-        it.isSlow = false;
         it.gone = PidSet.empty();
         if (!observed) {
             it.machine.renew();

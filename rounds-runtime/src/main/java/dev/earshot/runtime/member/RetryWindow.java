@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds how many undecided instances a member runs while it recovers. The others wait: they set no timer, and a new one
@@ -21,10 +22,12 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The bound begins when an instance takes too long because of an outage or of long queues. The instances with the
  * lowest numbers then have the places, so members agree on them without a message. {@link WindowSize} says how many
- * there are. The bound ends when no instance waits, none has taken too long, and the queues are short.
+ * there are. The bound ends when instances are decided again, none waits, and the queues are short.
  *
  * <p>An instance that cannot be decided must not keep its place from the others. So one that nobody answers ranks behind
- * those that are answered, and one whose turn is over goes behind those that wait at that time.
+ * those that are answered, and one whose turn is over goes behind those that wait at that time. Many such instances
+ * look like an outage. So while nothing is decided, the newest instance now and then gets a place as a probe. If it is
+ * decided first, all earlier ones rank behind later ones, until one of them is decided.
  */
 @NullMarked
 final class RetryWindow<P extends RoundProcess<?, ?>> {
@@ -37,6 +40,19 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** Under a bound, few instances run, and may all be silent for fewer timeouts than this. */
     private static final long PAUSE = 4;
 
+    /** While nothing is decided, there is a probe at most once in this many first timeouts. */
+    private static final long PROBE = 50;
+
+    /** The ranks of instances, the first one first. */
+    private enum Rank {
+        PROBE,
+        USUAL,
+        /** A later instance was decided while none of these was. */
+        PASSED,
+        /** Nobody answers it. */
+        ALONE
+    }
+
     /** An undecided instance while there is a bound. Its rank changes only while it is in neither set. */
     private static final class Contender<P extends RoundProcess<?, ?>> {
         final LiveInstance<P> live;
@@ -44,7 +60,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         long position;
 
         int turns;
-        boolean isAlone;
+        Rank rank = Rank.USUAL;
         long placedAt;
         /** How many places there were then. */
         int places = WindowSize.FEWEST;
@@ -62,7 +78,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private final Comparator<Contender<P>> order = Comparator.<Contender<P>, Boolean>comparing(it -> it.isAlone)
+    private final Comparator<Contender<P>> order = Comparator.<Contender<P>, Rank>comparing(it -> it.rank)
             .thenComparingLong(it -> it.position)
             .thenComparingInt(it -> it.turns)
             .thenComparingLong(it -> it.live.number);
@@ -85,8 +101,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private boolean needsTimeouts;
     /** The highest number of any contender. */
     private long highest;
-    /** How many contenders have taken too long. */
-    private int slow;
+    /** Whether there has been an outage, and no decision since. */
+    private boolean isStalled;
+    /** The contender that came last, if it is new and has not been a probe. */
+    private @Nullable Contender<P> newest;
+
+    private long probeAt;
 
     /**
      * @param count gives the size of {@code all}
@@ -150,14 +170,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (!attempt.hasTakenTooLong(turn.clock()) && !ProgressState.hasTakenTooLong(elapsed, turn.leastTimeout())) {
             return;
         }
-        if (!it.isSlow) {
-            it.isSlow = true;
-            slow += contenders.containsKey(it) ? 1 : 0;
-        }
         boolean isAlone = isAlone(it);
         size.noteFirstTimeout(attempt.firstTimeout());
         size.noteFirstTimeout(turn.leastTimeout());
         if (!isAlone && suggestsOutage(it)) {
+            probeAt = isStalled ? probeAt : turn.clock() + PROBE * size.firstTimeout();
+            isStalled = true;
             size.reset(turn.clock());
             bound();
         } else if (size.cutIfQueued(isBounded ? placed.size() : count.getAsInt(), elapsed, turn.clock())) {
@@ -165,11 +183,11 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
         Contender<P> contender = contenders.get(it);
         if (contender != null && !waiting.isEmpty() && placed.remove(contender)) {
-            if (isAlone && !contender.isAlone) {
+            if (isAlone && contender.rank != Rank.ALONE) {
                 // it has cost the others nothing, so a stream of such instances must not keep the window small
                 size.decided(contender.places, false, waiting.size(), turn.clock());
             }
-            contender.isAlone |= isAlone;
+            contender.rank = isAlone ? Rank.ALONE : contender.rank == Rank.PROBE ? Rank.USUAL : contender.rank;
             if (it.machine.expiredTimeouts() >= TURN << contender.turns) {
                 contender.turns++;
                 contender.position = highest;
@@ -189,7 +207,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
         return !isRecent(turn.majorityHeardAt(), it)
                 || timeouts >= HOPELESS
-                || (!isBounded && size.hasQueue(elapsed, turn.clock()));
+                || (!isBounded && size.hasGrowingQueue(elapsed, turn.clock()));
     }
 
     /** Whether the instance has long been unanswered, although the member hears from a majority. */
@@ -221,7 +239,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         contenders.put(it, contender);
         contender.places = it.machine.attempt().isHeld() ? WindowSize.FEWEST : size.places();
         (it.machine.attempt().isHeld() ? waiting : placed).add(contender);
-        slow += it.isSlow ? 1 : 0;
+        newest = contender.isNew ? contender : null;
     }
 
     /**
@@ -248,11 +266,33 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             }
         } else if (contender == null) {
             enter(it);
-        } else if (contender.isAlone && it.machine.hasHeardOthers()) {
-            TreeSet<Contender<P>> its = placed.contains(contender) ? placed : waiting;
-            its.remove(contender);
-            contender.isAlone = false;
-            its.add(contender);
+        } else if (contender.rank == Rank.ALONE && it.machine.hasHeardOthers()) {
+            setRank(contender, Rank.USUAL);
+        }
+    }
+
+    private void setRank(Contender<P> contender, Rank rank) {
+        TreeSet<Contender<P>> its = placed.contains(contender) ? placed : waiting;
+        its.remove(contender);
+        contender.rank = rank;
+        its.add(contender);
+    }
+
+    /** Changes the rank of the contenders that have it, and a lower number. */
+    private void setRanks(Rank from, Rank to, long below) {
+        for (Contender<P> contender : contenders.values()) {
+            if (contender.rank == from && contender.live.number < below) {
+                setRank(contender, to);
+            }
+        }
+    }
+
+    /** The instance is decided, which may show whether earlier ones can be. */
+    private void reconsiderRanks(Contender<P> decided, boolean hadPlace) {
+        if (decided.rank == Rank.PASSED) {
+            setRanks(Rank.PASSED, Rank.USUAL, Long.MAX_VALUE);
+        } else if (isStalled && decided.isNew && (decided.rank == Rank.PROBE || !hadPlace)) {
+            setRanks(Rank.USUAL, Rank.PASSED, decided.live.number);
         }
     }
 
@@ -269,12 +309,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (contender == null) {
             return;
         }
-        slow -= it.isSlow ? 1 : 0;
+        newest = newest == contender ? null : newest;
         boolean hadPlace = placed.remove(contender);
         waiting.remove(contender);
         if (it.result == null) {
             return;
         }
+        reconsiderRanks(contender, hadPlace);
+        isStalled = false;
         lastDecided = it.number;
         needsTimeouts = it.machine.expiredTimeouts() > 0;
         if (hadPlace) {
@@ -297,6 +339,11 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     }
 
     private void assign() {
+        if (isStalled && newest != null && turn.clock() >= probeAt && waiting.contains(newest)) {
+            setRank(newest, Rank.PROBE);
+            newest = null;
+            probeAt = turn.clock() + PROBE * size.firstTimeout();
+        }
         while (!waiting.isEmpty()) {
             if (placed.size() < size.places()) {
                 releaseFirst();
@@ -306,7 +353,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 return;
             }
         }
-        if (slow == 0 && !size.isOverloaded(turn.clock())) {
+        if ((!isStalled || placed.isEmpty()) && !size.isOverloaded(turn.clock())) {
             clear();
         }
     }
@@ -325,12 +372,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private void releaseFirst() {
         Contender<P> first = waiting.first();
         waiting.remove(first);
-        if (!first.isAlone && isAlone(first.live)) {
-            first.isAlone = true;
+        if (first.rank != Rank.ALONE && isAlone(first.live)) {
+            first.rank = Rank.ALONE;
             waiting.add(first);
             return;
         }
-        if (!first.isNew && first.turns == 0 && !first.isAlone) {
+        if (!first.isNew && first.turns == 0 && first.rank == Rank.USUAL) {
             // it has spent its time in the outage
             first.live.machine.attempt().renew(turn.clock());
         }
@@ -350,6 +397,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         contenders.clear();
         isBounded = false;
         size.lift();
-        slow = 0;
+        isStalled = false;
+        newest = null;
     }
 }

@@ -28,6 +28,9 @@ public final class WindowSize {
     /** A shorter queue cannot be told from the pauses of a machine. */
     private static final long LEAST_AIM_NANOS = 20_000_000;
 
+    /** The highest factor on a fast network, and on any. */
+    private static final int FAST_FACTOR = 4;
+
     private static final int HIGHEST_FACTOR = 16;
 
     /** One instance lowers {@link #stay} by at most this part. */
@@ -47,8 +50,13 @@ public final class WindowSize {
     private long stay;
     /** The last cut shows in the round trips from this time on. */
     private long cutUntil = Long.MIN_VALUE;
+    /** The shortest queue that slow instances have seen, since one has seen none. */
+    private long shortestQueue = Long.MAX_VALUE;
     /** Since when the fewest places have not shortened the queue. */
     private long fewestSince;
+
+    /** Whether queues have exceeded the aim under this bound. The number then at most doubles. */
+    private boolean hasSeenLimit;
 
     /** Whether the queues of members that instances do without count too. */
     private boolean sparesLaggards = true;
@@ -70,6 +78,11 @@ public final class WindowSize {
     /** An instance has had this first timeout; 0 if none. The least one counts, since a load stretches them. */
     public void noteFirstTimeout(long nanos) {
         firstTimeout = nanos > 0 ? Math.min(firstTimeout, nanos) : firstTimeout;
+    }
+
+    /** The least first timeout so far. */
+    public long firstTimeout() {
+        return firstTimeout;
     }
 
     /** The policy backs off at least to this timeout. */
@@ -95,14 +108,30 @@ public final class WindowSize {
         if (trip.standing() > aim) {
             return (trip.least() + aim) / (trip.least() + trip.standing());
         }
-        return Math.max(2 - trip.standing() / aim, Math.min(HIGHEST_FACTOR, aim / PART / trip.rise()));
+        double slow = 2 - trip.standing() / aim;
+        if (hasSeenLimit) {
+            return slow;
+        }
+        // a high factor can overshoot, and is needed only where round trips are long
+        double highest = Math.min(HIGHEST_FACTOR, FAST_FACTOR * Math.max(1, (double) trip.least() / firstTimeout));
+        return Math.max(slow, Math.min(highest, aim / PART / trip.rise()));
     }
 
-    /** Whether messages queue for a first timeout or longer, while an instance has taken this long. */
-    public boolean hasQueue(long instanceNanos, long now) {
-        return roundTrip(instanceNanos, now)
-                .filter(it -> it.standing() > atLeastNoticeable(firstTimeout, it))
-                .isPresent();
+    /**
+     * Whether messages queue for a first timeout or longer, and for longer than they did. A queue that has appeared at
+     * once and stays as it is may as well be a longer delay, unless it is very long.
+     *
+     * @param instanceNanos how long the instance has taken that gives reason to ask
+     */
+    public boolean hasGrowingQueue(long instanceNanos, long now) {
+        RoundTrip trip = roundTrip(instanceNanos, now).orElse(null);
+        if (trip == null || trip.standing() <= atLeastNoticeable(firstTimeout, trip)) {
+            shortestQueue = Long.MAX_VALUE;
+            return false;
+        }
+        shortestQueue = Math.min(shortestQueue, trip.standing());
+        return trip.standing() - shortestQueue > Math.max(firstTimeout, shortestQueue / PART)
+                || trip.longest() - trip.least() > DRAINED * firstTimeout;
     }
 
     /** Whether the members that instances need have queues that could make a first timeout run out. */
@@ -129,17 +158,22 @@ public final class WindowSize {
 
     /**
      * An instance has taken too long. If queues are twice the aim, the number is cut, at most once in a round trip.
+     * Without a bound, they must also grow.
      *
      * @param running how many instances make those queues
      * @return whether the number was cut
      */
     public boolean cutIfQueued(int running, long instanceNanos, long now) {
+        if (places == MOST && !hasGrowingQueue(instanceNanos, now)) {
+            return false;
+        }
         RoundTrip trip = now < cutUntil ? null : roundTrip(instanceNanos, now).orElse(null);
         if (trip == null || trip.standing() <= 2 * aim(trip)) {
             return false;
         }
         places = Math.max(FEWEST, Math.min(places, running * factor(trip)));
         fewestSince = now;
+        hasSeenLimit = true;
         cutUntil = now + trip.longest();
         return true;
     }
@@ -147,6 +181,8 @@ public final class WindowSize {
     /** The bound ends. */
     public void lift() {
         places = MOST;
+        hasSeenLimit = false;
+        shortestQueue = Long.MAX_VALUE;
         sparesLaggards = true;
         backlogAtReview = -1;
     }
@@ -168,6 +204,7 @@ public final class WindowSize {
         Optional<RoundTrip> trip = roundTrip(stay, now);
         // members of earlier releases echo nothing
         double factor = trip.map(this::factor).orElse(2.0);
+        hasSeenLimit |= factor < 1;
         if (factor >= 1) {
             places = Math.max(places, Math.min(MOST, Math.min(places + factor - 1, placesThen * factor)));
         } else if (!isOutrun) {
@@ -177,6 +214,7 @@ public final class WindowSize {
             fewestSince = now;
         } else if (now - fewestSince > 2 * (stay + trip.orElseThrow().longest()) + DRAINED * firstTimeout) {
             roundTrips.forgetLeast();
+            hasSeenLimit = false;
         }
     }
 

@@ -73,9 +73,12 @@ class WindowSizeTest {
     }
 
     @Test
-    void only_a_long_queue_cuts_it_and_once_in_a_round_trip() {
+    void only_a_long_and_growing_queue_cuts_it_and_once_in_a_round_trip() {
         size.lift();
         measure(1, 600);
+        assertThat(size.cutIfQueued(1_000, 2_000 * MILLISECOND, now)).isFalse();
+
+        measure(1, 1_400);
         assertThat(size.cutIfQueued(1_000, 2_000 * MILLISECOND, now)).isFalse();
 
         measure(1, 1_800);
@@ -91,9 +94,9 @@ class WindowSizeTest {
         generations(1, places -> 2);
         measure(1, 1_000);
 
-        size.decided(32, true, backlog, now);
+        size.decided(8, true, backlog, now);
 
-        assertThat(size.places()).isEqualTo(32);
+        assertThat(size.places()).isEqualTo(8);
     }
 
     @Test
