@@ -24,6 +24,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
     private final SplittableRandom arrivals = new SplittableRandom(1);
     private long proposed;
     private long finished;
+    private long begunToFinish;
 
     private LoadedGroup(Protocol<P> protocol, Parameters parameters) {
         this.simulation = parameters.simulation(
@@ -92,6 +93,11 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
         return proposed - finished;
     }
 
+    /** How many instances no process has a result of. */
+    long undecided() {
+        return proposed - begunToFinish;
+    }
+
     long finished() {
         return finished;
     }
@@ -124,6 +130,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
 
         @Override
         public void absent(int process) {
+            begunToFinish += missing == inputs.size() ? 1 : 0;
             if (--missing == 0) {
                 finished++;
                 simulation.over(number);

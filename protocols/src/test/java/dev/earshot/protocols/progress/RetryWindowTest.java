@@ -153,6 +153,18 @@ class RetryWindowTest {
         assertThat(group.open()).isLessThan(100);
     }
 
+    @Tag("medium")
+    @Test
+    void a_member_that_is_slower_than_the_load_does_not_keep_the_others_at_its_rate() {
+        LoadedGroup<?> group = LoadedGroup.of(
+                setting("Paxos", 3, "delay: 5ms", "compute: 1ms + p2 20ms", "partition: p0 | p1 | p2@2s..5s"));
+
+        group.load(40);
+        group.runUntil(30);
+
+        assertThat(group.undecided()).isLessThan(5);
+    }
+
     private static SeparateMembers<?> three(SeparateMembers.Network network) {
         return new SeparateMembers<>(
                 setting("LastVoting", 3).protocol(), Collections.nCopies(3, RuleSet.RELEASE_0_7), network);

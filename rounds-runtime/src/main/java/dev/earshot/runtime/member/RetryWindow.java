@@ -261,7 +261,10 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (it.result != null || it.machine.hasEnded()) {
             // a quorum at full speed would bury the others, so a place is kept for them, for at most one timeout
             if (contender != null
-                    && (waiting.isEmpty() || !it.machine.isAheadOfOthers() || !placed.contains(contender))) {
+                    && (waiting.isEmpty()
+                            || !size.sparesLaggards()
+                            || !it.machine.isAheadOfOthers()
+                            || !placed.contains(contender))) {
                 finish(it);
             }
         } else if (contender == null) {

@@ -40,7 +40,7 @@ public final class WindowSize {
     private static final int DRAINED = 20;
 
     /** The backlog is compared with that of this many first timeouts before. */
-    private static final int REVIEW = 200;
+    private static final int REVIEW = 100;
 
     private final RoundTrips roundTrips;
     private double places = MOST;
@@ -78,6 +78,11 @@ public final class WindowSize {
     /** An instance has had this first timeout; 0 if none. The least one counts, since a load stretches them. */
     public void noteFirstTimeout(long nanos) {
         firstTimeout = nanos > 0 ? Math.min(firstTimeout, nanos) : firstTimeout;
+    }
+
+    /** Whether members that instances do without may slow them down, so that they are not buried. */
+    public boolean sparesLaggards() {
+        return sparesLaggards;
     }
 
     /** The least first timeout so far. */
@@ -221,7 +226,7 @@ public final class WindowSize {
     /** A member that is slower than the load must not hold the others to its rate for ever. */
     private void review(int backlog, long now) {
         if (backlogAtReview < 0 || now >= reviewAt) {
-            sparesLaggards &= backlogAtReview < 0 || backlog <= backlogAtReview + backlogAtReview / 4;
+            sparesLaggards &= backlogAtReview < 0 || backlog <= backlogAtReview + backlogAtReview / 8;
             backlogAtReview = backlog;
             reviewAt = now + REVIEW * firstTimeout;
         }
