@@ -124,7 +124,7 @@ final class ClaimList {
         return claim.kind().equals("definedness");
     }
 
-    private static boolean isPremise(ClaimReport claim) {
+    static boolean isPremise(ClaimReport claim) {
         return RootCauses.PREMISES.contains(claim.kind());
     }
 
@@ -132,8 +132,7 @@ final class ClaimList {
         Columns columns = new Columns().limiting(1, NAME_WIDTH);
         for (Group group : byHeading.values()) {
             for (ClaimReport claim : group.rows()) {
-                columns.row(
-                        claim.kind(), claim.name(), claim.where().toString(), ClaimAccounting.rounds(report, claim));
+                columns.row(claim.kind(), claim.name(), claim.where().toString(), remark(claim));
             }
         }
         Iterator<String> rows = columns.lines().iterator();
@@ -151,6 +150,14 @@ final class ClaimList {
         return lines;
     }
 
+    /** A premise is not proved to hold, unless the rounds enforce it. */
+    private String remark(ClaimReport claim) {
+        boolean canBeMet = isPremise(claim)
+                && claim.verdict() instanceof Verdict.Proved
+                && claim.scope().of(Premise.Kind.ENFORCED).isEmpty();
+        return canBeMet ? "can be met" : ClaimAccounting.rounds(report, claim);
+    }
+
     private List<String> goodRounds(ClaimReport claim) {
         String good = new VerdictScope(claim.scope().premises().stream()
                         .filter(ClaimList::isOfGoodRounds)
@@ -162,7 +169,7 @@ final class ClaimList {
         return lines;
     }
 
-    private static String counted(List<ClaimReport> unstated) {
+    private String counted(List<ClaimReport> unstated) {
         List<String> parts = new ArrayList<>();
         if (unstated.stream().anyMatch(ClaimList::isDefinedness)) {
             parts.add("definedness");
@@ -172,8 +179,14 @@ final class ClaimList {
         if (lemmas > 0) {
             parts.add(Columns.count(lemmas, "lemma") + (inferred == 0 ? "" : " (" + inferred + " inferred)"));
         }
-        if (unstated.stream().anyMatch(ClaimList::isPremise)) {
-            parts.add("that the premises can be met");
+        List<ClaimReport> premises =
+                unstated.stream().filter(ClaimList::isPremise).toList();
+        if (!premises.isEmpty()) {
+            boolean areAll =
+                    report.claims().stream().filter(ClaimList::isPremise).allMatch(premises::contains);
+            List<String> names =
+                    premises.stream().map(claim -> '"' + claim.name() + '"').toList();
+            parts.add("that " + (areAll ? "the premises" : Columns.listed(names)) + " can be met");
         }
         return Columns.listed(parts) + (lemmas == 0 ? "" : "; earshot verify --verbose lists all");
     }

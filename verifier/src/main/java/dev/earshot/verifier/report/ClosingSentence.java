@@ -40,7 +40,8 @@ public final class ClosingSentence {
     /** The sentence, without a newline; empty unless all claims hold, and one of them is proved. */
     public static Optional<String> of(Report report) {
         List<ClaimReport> proved = report.claims().stream()
-                .filter(claim -> claim.verdict() instanceof Verdict.Proved)
+                // of an assumption it is mostly shown only that it can be met
+                .filter(claim -> claim.verdict() instanceof Verdict.Proved && !ClaimList.isPremise(claim))
                 .toList();
         if (report.exitCode() != 0 || proved.isEmpty()) {
             return Optional.empty();

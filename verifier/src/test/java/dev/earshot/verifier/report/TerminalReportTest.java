@@ -74,6 +74,28 @@ class TerminalReportTest {
     }
 
     @Test
+    void an_assumption_that_can_be_met_is_not_called_proved_in_the_sentence() {
+        Report report = Samples.report("Vote", List.of(), List.of(proved("no-split", "assumption")), List.of());
+
+        assertThat(ClosingSentence.of(report)).isEmpty();
+        assertThat(ClaimList.lines(report, RootCauses.of(report)).get(1)).endsWith("   can be met");
+    }
+
+    @Test
+    void a_heading_speaks_only_of_the_premises_that_can_be_met_under_it() {
+        Report report = Samples.report(
+                "Vote",
+                List.of(),
+                List.of(
+                        proved("non-empty", "assumption"),
+                        proved("three", "assumption", new Premise(Premise.Kind.CONSTRAINT, "n >= 3")),
+                        proved("agreement", "property")),
+                List.of());
+
+        assertThat(ClaimList.lines(report, RootCauses.of(report))).contains("  also that \"non-empty\" can be met");
+    }
+
+    @Test
     void a_report_that_fails_has_no_sentence_on_what_is_proved() {
         assertThat(ClosingSentence.of(Samples.failing())).isEmpty();
         assertThat(ClosingSentence.of(Samples.refused())).isEmpty();
