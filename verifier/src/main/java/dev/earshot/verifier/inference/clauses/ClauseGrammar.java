@@ -288,6 +288,11 @@ public final class ClauseGrammar {
         return slice;
     }
 
+    /** Whether clauses range over keys or indices besides processes. */
+    public boolean hasKeys() {
+        return spaces.stream().anyMatch(it -> !it.isOfProcesses());
+    }
+
     public BitSet all() {
         BitSet all = new BitSet();
         all.set(0, literals.size());

@@ -272,9 +272,13 @@ final class SupportingLemmaFinder {
 
         /** The longer a goal resists, the longer are the clauses that are looked at. */
         private boolean separate(List<LiteralValuation> start) {
-            pool.conjecturesAgainst(start, point).forEach(this::prefer);
+            List<CandidateLemma> conjectures = pool.conjecturesAgainst(start, point);
+            conjectures.forEach(this::prefer);
             List<CandidateClause> excluding = goal.cover.add(start);
-            if (!excluding.isEmpty() && states % SEARCHED != 0) {
+            // the samples have few keys, so many false clauses about keys pass them
+            boolean isEnough =
+                    grammar.hasKeys() && conjectures.stream().anyMatch(it -> excluding.contains(it.clause()));
+            if (isEnough || (!excluding.isEmpty() && states % SEARCHED != 0)) {
                 return true;
             }
             counterexamples += excluding.isEmpty() ? 1 : 0;
