@@ -70,6 +70,12 @@ public final class PredicateMiner {
     /** The constant indices at which code or claims read a list or array, by the Java of that collection. */
     final Map<String, Set<Term>> indices = new HashMap<>();
 
+    /** The parts of the elements of lists that code or claims read in the last element. */
+    final Set<Function> readAtEnd = new HashSet<>();
+
+    /** The fields from which code or claims take the key of an entry. */
+    final Set<Function> usedAsKeys = new HashSet<>();
+
     /** For each function of the state, the places of the rounds that assign it. */
     private final Map<Function, Set<Integer>> writers = new HashMap<>();
 
@@ -186,12 +192,7 @@ public final class PredicateMiner {
                     .forEach(side -> noticeTurn(apply.argument(1 - side)));
         }
 
-        parts.of(apply)
-                .filter(part ->
-                        part.levels().size() == 1 && part.innermost().length().isPresent())
-                .filter(part -> apply.argument(1) instanceof Literal index && index.value() >= 0 && isSmall(index))
-                .ifPresent(part -> indices.computeIfAbsent(part.innermost().collection(), any -> new LinkedHashSet<>())
-                        .add(apply.argument(1)));
+        noticeKeys(apply);
         if (!isComparison(apply)) {
             return;
         }
@@ -224,6 +225,27 @@ public final class PredicateMiner {
                     threshold(Terms.not(shape), Rewriting.functions(apply));
                 }
             }
+        }
+    }
+
+    private void noticeKeys(Apply apply) {
+        parts.of(apply)
+                .filter(part ->
+                        part.levels().size() == 1 && part.innermost().length().isPresent())
+                .filter(part -> apply.argument(1) instanceof Literal index && index.value() >= 0 && isSmall(index))
+                .ifPresent(part -> indices.computeIfAbsent(part.innermost().collection(), any -> new LinkedHashSet<>())
+                        .add(apply.argument(1)));
+        parts.of(apply)
+                .filter(part -> part.levels().size() == 1)
+                .filter(part -> apply.argument(1).operands(Operator.ADD).stream()
+                        .anyMatch(it -> parts.lengthOf(it).isPresent()))
+                .ifPresent(part -> readAtEnd.add(part.function()));
+        // an entry is written where its key equals a variable
+        boolean isWrite = apply.is(Operator.EQ) && apply.arguments().stream().anyMatch(Var.class::isInstance);
+        if (isWrite || parts.applied(apply).isPresent()) {
+            apply.arguments().stream()
+                    .filter(it -> it.sort() == Sort.INT)
+                    .forEach(key -> usedAsKeys.addAll(Rewriting.functions(key)));
         }
     }
 

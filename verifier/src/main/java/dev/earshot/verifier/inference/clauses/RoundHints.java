@@ -170,7 +170,11 @@ final class RoundHints {
     /** The values that are sent with a number of the kind of this ballot, as a leader's proposal is, each with that number. */
     List<Vote> offersFor(Vote vote) {
         return values.stream()
-                .filter(it -> it.keys().isEmpty() && !it.isKey() && isSent(it) && !it.equals(vote.value()))
+                .filter(it -> it.keys().equals(vote.value().keys())
+                        && !it.isKey()
+                        && !it.isLast()
+                        && isSent(it)
+                        && !it.equals(vote.value()))
                 .filter(it -> it.term().sort().equals(vote.value().term().sort()))
                 .flatMap(value -> numbers.stream()
                         .filter(it -> it.keys().isEmpty() && mayPromise(it, vote.ballot()))
@@ -212,7 +216,7 @@ final class RoundHints {
         boolean isNow = slot.part().tense() == Tense.NOW;
         // what holds at every key holds at one that a field gives
         if (slot.keys().stream().anyMatch(StateSlots::readsState)
-                || (slot.isValue() && slot.isLast())
+                || (slot.isValue() && slot.isLast() && !grammar.landmarks.readAtEnd.contains(slot.function()))
                 || grammar.landmarks.neverSet.contains(slot.function())) {
             return;
         }

@@ -242,6 +242,7 @@ final class StateSlots {
                         // a Long is no key of a map from Integers
                         .filter(field -> sort != Sort.INT || boxed(field.part().type()) == boxed(level.type()))
                         .filter(field -> sort != Sort.INT || field.isCarried() == isCarried(level, 1))
+                        .filter(field -> sort != Sort.INT || field.isCarried() || mayBeKey(field, level))
                         .forEach(field -> keys.add(field.term()));
             }
             if (sort == Sort.PID) {
@@ -249,6 +250,11 @@ final class StateSlots {
             }
         }
         return keys;
+    }
+
+    /** A set has few slots, so any number may be tested for membership. A map is read only at the fields that give keys. */
+    private boolean mayBeKey(Slot number, Keys level) {
+        return !level.isMap() || landmarks.usedAsKeys.contains(number.function());
     }
 
     /** Whether inputs are what the set or map has as this argument of its function. */

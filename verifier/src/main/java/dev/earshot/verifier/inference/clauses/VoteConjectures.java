@@ -107,6 +107,12 @@ final class VoteConjectures {
                             offer.isMade(),
                             Test.same(offer.value(), value).not()),
                     Test.below(offer.ballot(), ballot));
+            if (!offer.value().keys().isEmpty()) {
+                // a leader may still fill a slot for which it has no proposal
+                List<Integer> has = List.of(list.surely(Test.same(offer.value(), value)));
+                hints.quorums(list, Test.below(offer.ballot(), ballot))
+                        .forEach(quorum -> list.add(with(settled, offer.isMade()), has, List.of(quorum)));
+            }
         }
         if (chosen.keys().isEmpty() && ballot.keys().isEmpty()) {
             hints.instancesOf(value).stream()
@@ -253,11 +259,12 @@ final class VoteConjectures {
     }
 
     private List<Offer> possibleOffers(Vote vote) {
-        boolean isScalarVote = vote.value().keys().isEmpty()
+        boolean hasOwnBallot = vote.value().keys().equals(vote.ballot().keys())
                 && !vote.value().isKey()
+                && !vote.ballot().isKey()
                 && hints.ballotsOf(vote.value()).contains(vote.ballot());
         List<Offer> possible = new ArrayList<>();
-        for (Vote sent : isScalarVote ? hints.offersFor(vote) : List.<Vote>of()) {
+        for (Vote sent : hasOwnBallot ? hints.offersFor(vote) : List.<Vote>of()) {
             hints.conditionsOf(sent.value()).stream()
                     .filter(it -> Rewriting.functions(it.term()).stream().noneMatch(read -> read.result() == Sort.INT))
                     .map(it -> it.equals(Test.ALWAYS) ? Test.present(sent.value()) : it)
@@ -286,7 +293,21 @@ final class VoteConjectures {
             }
             promisesOf(vote.ballot())
                     .forEach(promised -> quorums(List.of(offer.isMade()), Test.atMost(offer.ballot(), promised)));
+            if (!offer.value().keys().isEmpty()) {
+                soleLeader(offer, cast);
+            }
         }
+    }
+
+    /** A leader fills further slots without asking again. So no other has its ballot, and it knows every vote in it. */
+    private void soleLeader(Offer offer, Offer cast) {
+        list.implies(
+                List.of(offer.isMade(), offer.isMade().ofQ(), Test.same(offer.ballot(), offer.ballot())),
+                Test.of(Terms.eq(ClauseGrammar.P, ClauseGrammar.Q)));
+        list.add(
+                List.of(offer.isMade(), cast.isMade().ofQ(), Test.same(offer.ballot(), cast.ballot())),
+                List.of(list.surely(Test.same(offer.value(), cast.value()))),
+                List.of());
     }
 
     /** That q has a vote for another value than p, in the same ballot or a later one. */

@@ -10,11 +10,13 @@ import dev.earshot.verifier.inference.drafts.Cupboard;
 import dev.earshot.verifier.inference.drafts.EmptyHanded;
 import dev.earshot.verifier.inference.drafts.HeadStart;
 import dev.earshot.verifier.inference.drafts.King;
+import dev.earshot.verifier.inference.drafts.Ledger;
 import dev.earshot.verifier.inference.drafts.NackSynod;
 import dev.earshot.verifier.inference.drafts.PairBallots;
 import dev.earshot.verifier.inference.drafts.QueuedValues;
 import dev.earshot.verifier.inference.drafts.RaftLog;
 import dev.earshot.verifier.inference.drafts.SeenValues;
+import dev.earshot.verifier.inference.drafts.StableLeader;
 import dev.earshot.verifier.inference.drafts.TwoSlots;
 import dev.earshot.verifier.inference.drafts.ViewLog;
 import dev.earshot.verifier.inference.drafts.VoteSet;
@@ -120,6 +122,23 @@ class ConjectureFormsTest {
                         "if p.commitIndex > 0, more than n/2 have log.size > 0",
                         "if k < q.commitIndex and k < p.log.size and k < q.log.size and p.log[k].command != q.log[k].command,"
                                 + " more than n/2 have log[log.size - 1].term > p.log[p.log.size - 1].term");
+    }
+
+    @Test
+    void the_last_element_of_a_list_is_a_vote() {
+        assertThat(plausible(Ledger.class))
+                .anyMatch(
+                        it -> it.contains("q.decided")
+                                && it.endsWith(
+                                        "more than n/2 have ledger[ledger.size - 1].ballot > p.ledger[p.ledger.size - 1].ballot"));
+    }
+
+    @Test
+    void a_leader_that_stays_knows_what_is_chosen_in_each_slot_unless_it_is_overtaken() {
+        assertThat(plausible(StableLeader.class))
+                .anyMatch(it -> it.contains("not (p.proposals.containsKey(k) and p.proposals[k] = q.chosen[k])")
+                        && it.endsWith("more than n/2 have accepted[k].ballot > p.ballot"))
+                .anyMatch(it -> it.endsWith("p.ballot = q.ballot, p = q"));
     }
 
     @Test
