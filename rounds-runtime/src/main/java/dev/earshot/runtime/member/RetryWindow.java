@@ -149,6 +149,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             return false;
         }
         long now = turn.clock();
+        size.waitedInVain();
         contender.timedFrom = now;
         it.machine.attempt().restart(now);
         turn.setTimerAnew(it, Math.max(it.machine.attempt().firstTimeout(), now - contender.placedAt));
@@ -164,6 +165,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
     void timerRanOut(LiveInstance<P> it) {
+        size.watch(turn.clock());
         AttemptClock attempt = it.machine.attempt();
         long elapsed = attempt.elapsed(turn.clock());
         // a load stretches the timeouts, and must not go unnoticed for ten of those
@@ -336,6 +338,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     void assignPlaces() {
         if (isBounded && !isAssigning) {
             isAssigning = true;
+            size.watch(turn.clock());
             assign();
             isAssigning = false;
         }

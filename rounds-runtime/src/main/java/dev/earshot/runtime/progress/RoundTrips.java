@@ -15,8 +15,13 @@ import org.jspecify.annotations.Nullable;
  * that gave it.
  */
 public final class RoundTrips {
-    /** A member sends each other one its time at most once in this period. */
+    /** A member sends each other one its time at most once in this period, and in the longer one while all is well. */
     private static final long SPACING = 20_000_000;
+
+    private static final long CALM_SPACING = 500_000_000;
+
+    /** For so long after a sign of trouble, the shorter period holds. */
+    private static final long WATCH = 2_000_000_000;
 
     /** So many samples of each member are kept. */
     private static final int SAMPLES = 8;
@@ -78,6 +83,7 @@ public final class RoundTrips {
     }
 
     private final Peer[] peers;
+    private long watchUntil = Long.MIN_VALUE;
 
     /** For a member of a group of n. */
     public RoundTrips(int n) {
@@ -85,10 +91,15 @@ public final class RoundTrips {
         Arrays.setAll(peers, q -> new Peer());
     }
 
+    /** There is a sign of trouble, so the next round trips are measured often. */
+    public void watch(long now) {
+        watchUntil = now + WATCH;
+    }
+
     /** What a batch that leaves now carries; null for most batches of a busy member. */
     public @Nullable Timestamps toSend(int to, long now) {
         Peer peer = peers[to];
-        boolean isDue = peer.sentAt == NONE || now - peer.sentAt >= SPACING;
+        boolean isDue = peer.sentAt == NONE || now - peer.sentAt >= (now < watchUntil ? SPACING : CALM_SPACING);
         if (!isDue && peer.offset == NONE) {
             return null;
         }
@@ -108,6 +119,9 @@ public final class RoundTrips {
         long nanos = now - timestamps.echo();
         if (timestamps.echo() != NONE && peer.sentAt != NONE && nanos >= 0 && nanos <= LONGEST) {
             peer.sample(nanos, now);
+            if (nanos - peer.least > 2 * SPACING) {
+                watch(now);
+            }
         }
     }
 

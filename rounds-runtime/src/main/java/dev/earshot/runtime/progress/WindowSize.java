@@ -183,6 +183,16 @@ public final class WindowSize {
         return true;
     }
 
+    /** An instance has timed out, or there is a bound. */
+    public void watch(long now) {
+        roundTrips.watch(now);
+    }
+
+    /** An instance with a place has waited a whole timeout for earlier ones, or for its place at other members. */
+    public void waitedInVain() {
+        places = Math.max(FEWEST, places - 1);
+    }
+
     /** The bound ends. */
     public void lift() {
         places = MOST;

@@ -18,6 +18,7 @@ class RoundTripsTest {
     /** A message goes to the peer, which answers after a while. */
     private void exchange(int peer, long oneWayMillis, long keptMillis) {
         now += 20 * MILLISECOND;
+        own.watch(now);
         RoundTrips other = new RoundTrips(3);
         Timestamps sent = own.toSend(peer, now);
         now += oneWayMillis * MILLISECOND;
@@ -89,8 +90,13 @@ class RoundTripsTest {
     }
 
     @Test
-    void most_batches_of_a_busy_member_carry_no_time() {
+    void most_batches_carry_no_time_and_fewer_still_while_all_is_well() {
         assertThat(own.toSend(1, 0)).isEqualTo(new Timestamps(0, Timestamps.NONE));
-        assertThat(own.toSend(1, 19 * MILLISECOND)).isNull();
+        assertThat(own.toSend(1, 499 * MILLISECOND)).isNull();
+
+        own.watch(499 * MILLISECOND);
+
+        assertThat(own.toSend(1, 499 * MILLISECOND)).isNotNull();
+        assertThat(own.toSend(1, 518 * MILLISECOND)).isNull();
     }
 }
