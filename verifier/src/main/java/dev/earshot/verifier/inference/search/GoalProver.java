@@ -13,6 +13,7 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 final class GoalProver {
     /** How hard the prover tries. */
     enum Attempt {
+        /** With the shortest search for instances by models alone. */
+        HASTY,
         /** With a short search for instances by models, and the first strategies. */
         GLANCE,
         /** With its further short searches for instances by models too. */
@@ -156,12 +159,21 @@ final class GoalProver {
             return known.get();
         }
         Outcome outcome = switch (attempt) {
+            case HASTY ->
+                memory.briefly(
+                        prover,
+                        sequent,
+                        byModels(sequent).min(Comparator.comparingInt(ProofStrategy::tenths)).stream()
+                                .toList());
             case GLANCE -> memory.briefly(prover, sequent, first(sequent));
             case PERSISTENT -> memory.briefly(prover, sequent, persistent(sequent));
             case BRIEF -> memory.briefly(prover, sequent, ProofStrategy.TABLE);
             case LONG -> memory.atLength(prover, sequent, least);
         };
         outcomes.put(key, outcome);
+        if (outcome instanceof Outcome.Proved) {
+            budget.extendGoal();
+        }
         budget.spend((attempt == Attempt.BRIEF ? 2 : 1) * (InferenceBudget.PROOF + outcome.effort()));
         return outcome;
     }

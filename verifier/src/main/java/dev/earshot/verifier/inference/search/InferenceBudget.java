@@ -47,6 +47,11 @@ final class InferenceBudget {
     private final long units;
     private final BooleanSupplier isCancelled;
     private long limit;
+    private long extendedLimit;
+
+    /** How far a goal may go on after each proof. */
+    private long grace;
+
     private long spent;
     private int setbacks;
     private EvaluationMeter evaluations = new EvaluationMeter();
@@ -54,6 +59,7 @@ final class InferenceBudget {
     InferenceBudget(long units, BooleanSupplier isCancelled) {
         this.units = units;
         this.limit = units;
+        this.extendedLimit = units;
         this.isCancelled = isCancelled;
     }
 
@@ -75,6 +81,13 @@ final class InferenceBudget {
     void startGoal(double share) {
         setbacks = 0;
         limit = Math.min(spent() + (long) (share * units), units - Math.max(0, units - spent()) / 4);
+        grace = (long) (share * units) / 6;
+        extendedLimit = units - Math.max(0, units - spent()) / 8;
+    }
+
+    /** Lets the goal go on beyond its share, since a part of it was just proved. An eighth is still kept for later goals. */
+    void extendGoal() {
+        limit = Math.min(Math.max(limit, spent() + grace), extendedLimit);
     }
 
     /** Charges for a lemma that is given up, and more for each further one. A search that gives up many seldom succeeds. */

@@ -41,16 +41,16 @@ import java.util.stream.Stream;
 /** The whole search for the invariants that a protocol lacks. Its result is not trusted. */
 public final class InvariantSearch {
     /** The usual budget, in units of effort. */
-    public static final long EFFORT = 80_000_000;
+    public static final long EFFORT = 100_000_000;
 
     /** In smaller groups no quorum differs from all processes. */
     private static final int FIRST_GROUP = 3;
 
     private static final int LAST_CHEAP_GROUP = 5;
 
-    private static final double SHARE_OF_SAFETY = 0.7;
-    private static final double SHARE_OF_TERMINATION = 0.5;
-    private static final double SHARE_AFTER_FAILURE = 0.0625;
+    private static final double SHARE_OF_SAFETY = 0.6;
+    private static final double SHARE_OF_TERMINATION = 0.4;
+    private static final double SHARE_AFTER_FAILURE = 0.05;
 
     /** Why a search has ended. */
     public enum StopReason {

@@ -20,6 +20,9 @@ final class ProofEscalation {
     /** How often a claim gets other lemmas because the prover cannot follow. */
     private static final int RETRIES = 2;
 
+    /** With so many lemmas, a short attempt fails for want of effort rather than of a lemma. */
+    private static final int MANY_LEMMAS = 8;
+
     private final InductionChecker induction;
     private final GoalProver prover;
     private final LemmaPool pool;
@@ -69,11 +72,11 @@ final class ProofEscalation {
         // in a small group every number is bounded, whatever the lemmas say
         List<CandidateLemma.AtPoint> lean =
                 joined(goal.support, free.stream().filter(this::isBound).toList());
-        Attempt first = goal.speaksOfKeys() ? Attempt.PERSISTENT : Attempt.GLANCE;
+        Attempt first = firstAttempt(goal);
         if (isProved(goal, lean, first)) {
             return true;
         }
-        if (hasLiars && goal.form.hearsInSeveralRounds()) {
+        if (first == Attempt.HASTY || (hasLiars && goal.form.hearsInSeveralRounds())) {
             return cut(goal);
         }
         if (isReopened(goal, induction.failsInAnotherGroup(goal))) {
@@ -87,9 +90,22 @@ final class ProofEscalation {
                 .filter(it -> !SpecStatementWriter.speaksOfStart(it.term()))
                 .filter(it -> free.contains(it) || it.lemma().property.isPresent() || isBound(it))
                 .toList();
-        return isProved(goal, lean, Attempt.GLANCE)
+        boolean isTooLarge =
+                goal.form.hearsInSeveralRounds() && joined(lean, goal.perhaps).size() >= 2 * MANY_LEMMAS;
+        return (!isTooLarge && isProved(goal, lean, Attempt.GLANCE))
                 || isReopened(goal, induction.failsInLargerGroup(goal))
                 || (goal.form.hearsInSeveralRounds() ? proveSeveralRounds(goal, lean) : proveOneRound(goal, lean));
+    }
+
+    /** A phase with many lemmas takes the prover long. Once it has failed to follow one, it gets little effort for the next. */
+    private Attempt firstAttempt(ProofGraphNode goal) {
+        if (goal.speaksOfKeys()) {
+            return Attempt.PERSISTENT;
+        }
+        if (hasLiars || !goal.form.hearsInSeveralRounds() || goal.support.size() < MANY_LEMMAS) {
+            return Attempt.GLANCE;
+        }
+        return hasCut ? Attempt.HASTY : Attempt.PERSISTENT;
     }
 
     /** The other strategies seldom follow several rounds, and take long to fail. */

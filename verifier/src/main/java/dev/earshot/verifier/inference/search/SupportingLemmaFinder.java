@@ -26,6 +26,9 @@ final class SupportingLemmaFinder {
     private static final int MOST_COUNTEREXAMPLES = 30;
     /** A claim cannot be exchanged, and gets this many times as much. */
     private static final int FOR_CLAIMS = 4;
+
+    /** A conjecture that no run has broken is probably true, and the clauses that would replace it are its variants. */
+    private static final int FOR_CONJECTURES = 2;
     /** After so many counterexamples the best lemma stays, so that the choice converges. */
     private static final int SETTLING = 12;
 
@@ -250,7 +253,9 @@ final class SupportingLemmaFinder {
         }
 
         boolean isHopeless(List<CandidateLemma.AtPoint> chosen) {
-            int patience = goal.isClaimed() ? FOR_CLAIMS : 1;
+            int patience = goal.isClaimed()
+                    ? FOR_CLAIMS
+                    : pool.isConjectured(goal.keeps.orElseThrow().lemma()) ? FOR_CONJECTURES : 1;
             return chosen.size() > patience * MOST_NEW || states > patience * MOST_COUNTEREXAMPLES;
         }
 
