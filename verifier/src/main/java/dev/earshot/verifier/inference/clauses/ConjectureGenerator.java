@@ -40,7 +40,7 @@ public final class ConjectureGenerator {
                 origins(list, value, condition);
                 for (Slot other : alike(value)) {
                     agreements(list, value, condition, other);
-                    if (hints.isSent(other) || !hints.ballotsOf(other).isEmpty()) {
+                    if ((hints.isSent(other) || !hints.ballotsOf(other).isEmpty()) && !isOverruledByBallots(other)) {
                         quorums(list, List.of(condition, Test.present(value)), Test.held(value, other));
                     }
                     if (hints.isSent(other)) {
@@ -56,6 +56,7 @@ public final class ConjectureGenerator {
         hints.conditions.forEach(condition -> consequences(list, condition));
         hints.copies.forEach(copy -> sources(list, copy));
         hints.flags.forEach(votes::flagLocks);
+        hints.choices.forEach(votes::elections);
         grammar.keyedLocks.forEach(lock -> quorums(list, List.of(Test.present(lock.outcome())), Test.of(lock.test())));
         return list.clauses();
     }
@@ -71,6 +72,15 @@ public final class ConjectureGenerator {
             list.implies(value.isKey() ? List.of(Test.present(value)) : List.of(), Test.held(value, value));
         }
         return list.clauses();
+    }
+
+    /** Whether a later ballot replaces the value. That a quorum holds a decision is then harder to prove than the lock. */
+    private boolean isOverruledByBallots(Slot value) {
+        return value.keys().isEmpty()
+                && !value.isKey()
+                && !grammar.landmarks.hasLiars
+                && !hints.isPlurality(value)
+                && hints.ballotsOf(value).stream().anyMatch(hints.ranksOf(value)::contains);
     }
 
     private List<Slot> alike(Slot value) {

@@ -34,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -54,6 +55,9 @@ final class RoundHints {
 
     /** The booleans that the author has declared, as opposed to those that say whether a part exists. */
     final List<Slot> flags = new ArrayList<>();
+
+    /** The fields that hold a process, such as the candidate for which p has voted. */
+    final List<Slot> choices = new ArrayList<>();
 
     /** What p has stored under the key q. */
     final List<Slot> copies = new ArrayList<>();
@@ -109,6 +113,9 @@ final class RoundHints {
         numbers.addAll(grammar.slots.pairs(P));
         grammar.slots.fields(P).forEach(this::classify);
         grammar.slots.entries(P).forEach(this::classify);
+        grammar.slots.pairs(P).stream()
+                .filter(this::isBallotWithOwner)
+                .forEach(pair -> numbers.removeIf(it -> isComponent(it, pair)));
         for (Term test : grammar.landmarks.tests) {
             Set<Function> read = Rewriting.functions(test);
             boolean isOfState = read.stream().anyMatch(it -> it.role() == Role.STATE);
@@ -131,6 +138,18 @@ final class RoundHints {
         grammar.landmarks.quantities.stream()
                 .filter(it -> it.sort() == Sort.PID && it.free().isEmpty())
                 .forEach(it -> leaders.add(Test.of(Terms.eq(P, it))));
+    }
+
+    /** Whether the number of a process breaks its ties. Neither component of such a pair is a ballot by itself. */
+    private boolean isBallotWithOwner(Slot pair) {
+        return Stream.of(Function.POSITION, Function.NUMBER)
+                .anyMatch(
+                        it -> !grammar.landmarks.kinds.areApart(pair.tieBreak().orElseThrow(), Terms.apply(it, P)));
+    }
+
+    private static boolean isComponent(Slot number, Slot pair) {
+        return number.tieBreak().isEmpty()
+                && (number.term().equals(pair.term()) || pair.tieBreak().equals(Optional.of(number.term())));
     }
 
     private void noticeWitness(Term part) {
@@ -242,6 +261,8 @@ final class RoundHints {
             sort.constants().forEach(it -> conditions.add(Test.of(Terms.eq(term, Terms.constant(sort, it)))));
         } else if (term.sort() == Sort.INT) {
             number(slot);
+        } else if (term.sort() == Sort.PID && slot.keys().isEmpty()) {
+            choices.add(slot);
         }
     }
 

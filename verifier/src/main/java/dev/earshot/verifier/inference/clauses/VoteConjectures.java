@@ -348,6 +348,39 @@ final class VoteConjectures {
                 list.ifPresent(other.not()));
     }
 
+    /**
+     * Each process votes for one candidate in a term, so a term has one winner. A quorum has voted for a leader, or has gone
+     * on to later terms. If a term is in use, a quorum has voted in it, and not for anybody who is still a candidate.
+     * A voter is ahead of its candidate only by what it has got in that term.
+     */
+    void elections(Slot choice) {
+        Test isForP = Test.of(Terms.eq(choice.ofQ().term(), ClauseGrammar.P));
+        for (Slot term : hints.ballotsOf(choice)) {
+            List<Slot> used = promisesOf(term);
+            for (Test role : hints.conditionsOf(choice)) {
+                votedSince(List.of(role), term, term, isForP);
+                used.forEach(its -> votedSince(List.of(role, Test.same(term, its)), term, term, isForP.not()));
+            }
+            used.forEach(its -> votedSince(
+                    List.of(hints.hasMoved(its)),
+                    its,
+                    term,
+                    Test.present(choice).ofQ()));
+            used.forEach(its -> list.implies(
+                    List.of(isForP, Test.same(term, term), Test.below(its, its)),
+                    Test.of(its.isSameAs(term)).ofQ()));
+        }
+    }
+
+    /** Under the premises, a quorum is in a later term than this one of p, or is in it and has voted so. */
+    private void votedSince(List<Test> premises, Slot since, Slot term, Test vote) {
+        int later = list.surely(Test.below(since, term));
+        int same = list.surely(Test.same(since, term));
+        for (int threshold : hints.thresholds(later(term))) {
+            list.implies(premises, new Count.Quorum(threshold, later, same, list.surely(vote)));
+        }
+    }
+
     /** A vote for yes or no is locked by the outcome: at each key, or at some key if any one is enough for that outcome. */
     void flagLocks(Slot flag) {
         for (Slot ballot : hints.ballotsOf(flag)) {

@@ -10,6 +10,7 @@ import dev.earshot.verifier.family.CompiledFamily;
 import dev.earshot.verifier.family.Quorums;
 import dev.earshot.verifier.family.Variant;
 import dev.earshot.verifier.family.VariantShape;
+import dev.earshot.verifier.inference.drafts.ElectedValue;
 import dev.earshot.verifier.inference.drafts.KeptProposal;
 import dev.earshot.verifier.inference.drafts.OwnersCommand;
 import dev.earshot.verifier.inference.drafts.WeightedVotes;
@@ -64,6 +65,14 @@ class QuorumFormsTest {
         assertThat(lemmas(Protocol.of(WeightedVotes.class, Map.of("f", 1))))
                 .anyMatch(it -> it.contains("count(r -> r.position < p.f and r.ts > p.ts)"));
         assertUnproved(Protocol.of(WeightedVotes.OneVoteShort.class, Map.of("f", 1)));
+    }
+
+    @Tag("heavy")
+    @Test
+    void an_election_has_one_winner_in_each_term() {
+        assertThat(lemmas(Protocol.of(ElectedValue::new, ElectedValue::claims)))
+                .anyMatch(it -> it.contains("more than n/2 have term > p.term or (term = p.term and votedFor is set"));
+        assertUnproved(Protocol.of(ElectedValue.VotingTwice::new, ElectedValue::claims));
     }
 
     @Tag("heavy")
