@@ -128,6 +128,7 @@ class WorstCommandTest {
                 "OneThirdRule --n 4 --close first(2) --timeout never --limit 1s | with --timeout never, there are no timed rounds",
                 "OneThirdRule --n 4 --close first(2) --limit 500ms | timed rounds would give a result, and begin after ten timeouts",
                 "LastVoting --n 3 --crash 'p1 + p0@1ms..9ms' | p0 p1 had crashed; a process that restarts without a journal",
+                "LastVoting --n 3 --crash 'p1 + p0@1ms..9ms' | to let a process resume after its restart, add --journal 0ms",
                 "OneThirdRule --n 3 --crash p0 --limit 5s | the algorithm itself seems to block: 80 more phases in which p1 p2 can hear",
                 "UniformVoting --n 3 --loss 1 --limit 5s | it ended with p0 p1 p2 in round 1 (",
                 "LeaderLease --n 4 --delay '1ms + p2 -> p1 31ms + p3 -> p2 20ms' --limit 3s | no phase began with \"no promise is open",

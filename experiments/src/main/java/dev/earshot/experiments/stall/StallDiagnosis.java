@@ -80,13 +80,23 @@ public final class StallDiagnosis {
         } catch (StepException e) {
             lines.add("its good rounds could not be looked for: " + e.getMessage());
         }
-        crashes(setting, PidSet.all(record.n()).minus(live)).ifPresent(lines::add);
+        PidSet down = PidSet.all(record.n()).minus(live);
+        boolean hasRestartedInVain = hasRestartedWithoutJournal(setting, down);
+        if (!down.isEmpty()) {
+            lines.add(Outage.names(down) + " had crashed"
+                    + (hasRestartedInVain
+                            ? "; a process that restarts without a journal cannot rejoin the instance"
+                            : ""));
+        }
         if (!new PerfectRoundsCheck<>(protocol, setting.parameters().rules().has(RuntimeRule.TELLING))
                 .wouldFinish(record, live)) {
-            lines.add("the algorithm itself seems to block: " + PerfectRoundsCheck.PHASES * (record.n() + 1)
-                    + " more phases in which "
-                    + Outage.names(live) + " can hear all live processes would give no result either"
-                    + (live.size() < record.n() ? "; verify says how many crashes it tolerates" : ""));
+            lines.add(
+                    hasRestartedInVain
+                            ? "the others cannot decide alone; to let a process resume after its restart, add --journal 0ms"
+                            : "the algorithm itself seems to block: " + PerfectRoundsCheck.PHASES * (record.n() + 1)
+                                    + " more phases in which "
+                                    + Outage.names(live) + " can hear all live processes would give no result either"
+                                    + (live.size() < record.n() ? "; verify says how many crashes it tolerates" : ""));
             return lines;
         }
         List<String> causes = Stream.of(
@@ -114,16 +124,10 @@ public final class StallDiagnosis {
                         + " forgotten messages that it must wait for (docs/progress.md)");
     }
 
-    private static Optional<String> crashes(Setting setting, PidSet down) {
-        boolean restartedInVain = setting.parameters().sync().isEmpty()
+    private static boolean hasRestartedWithoutJournal(Setting setting, PidSet down) {
+        return setting.parameters().sync().isEmpty()
                 && setting.parameters().draw(0).incidents().stream()
                         .anyMatch(it -> it instanceof Incident.Restart restart && down.contains(restart.process()));
-        return down.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Outage.names(down) + " had crashed"
-                        + (restartedInVain
-                                ? "; a process that restarts without a journal cannot rejoin the instance"
-                                : ""));
     }
 
     private static Optional<String> faults(Setting setting) {
