@@ -34,7 +34,8 @@ public final class Models {
     static final String LOSSES = "a probability from 0 to 1, bursts(0.1, length 5), gilbert-elliott(to-bad 0.01,"
             + " to-good 0.2, good 0, bad 0.8), or class: and the name of a class that implements MessageLoss";
     static final String TIMEOUTS = Policies.TIMEOUTS
-            + ", elastic(100ms, factor 2, cap 2s), random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy";
+            + ", elastic(100ms, factor 2, cap 2s), random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy"
+            + "; 50ms + p0 10ms gives p0 its own";
 
     private final ClassLoader classes;
     private final Path directory;

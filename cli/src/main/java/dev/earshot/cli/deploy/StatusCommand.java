@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         name = "status",
         description = {
             "Show the status of each member of a group.",
-            "The exit code is 2 unless all are up and hear each other."
+            "The exit code is 2 unless all are up, hear each other, and have learned the results from before a lost journal."
         })
 public final class StatusCommand extends Question {
     /** A member sends each peer a frame at least once a second. */
