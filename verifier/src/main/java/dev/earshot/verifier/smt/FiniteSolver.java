@@ -154,7 +154,8 @@ final class FiniteSolver {
         boolean isSymmetric = isQuick && !tried.hasRing();
         Structure domains = tried.structure();
         return z3.unlessCancelled(CANCELLED, context -> {
-            Grounding grounding = new Grounding(context, domains, flattening.pinned(), tried, isSymmetric);
+            Grounding grounding =
+                    new Grounding(context, domains, flattening.pinned(), tried, isSymmetric, z3::isCancelled);
             Solver solver = isQuick ? context.mkSimpleSolver() : context.mkSolver();
             for (int i = 0; i <= premises; i++) {
                 if (z3.isCancelled()) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.smt;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
+import com.microsoft.z3.Z3Exception;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
 /**
@@ -65,6 +67,7 @@ final class Grounding {
     private final Map<Function, Value> pinned;
     private final SearchDomains ranges;
     private final boolean isSymmetric;
+    private final BooleanSupplier cancelled;
     private final Logic logic;
     private final GroundArithmetic numbers;
     private final Map<Var, Value> environment = new HashMap<>();
@@ -81,13 +84,16 @@ final class Grounding {
      *
      * @param isSymmetric whether no process is special. What is fixed to be a certain process is then left open, so
      *     there may be more structures. The formulas must not speak of the ring.
+     * @param cancelled once it holds, the methods throw what Z3 throws then: writing out may take longer than solving
      */
     Grounding(
             Context context,
             Structure domains,
             Map<Function, Value> pinned,
             SearchDomains ranges,
-            boolean isSymmetric) {
+            boolean isSymmetric,
+            BooleanSupplier cancelled) {
+        this.cancelled = cancelled;
         this.isSymmetric = isSymmetric;
         this.domains = domains;
         this.pinned = pinned;
@@ -329,6 +335,9 @@ final class Grounding {
 
     /** The function at arguments of which the first few are concrete: the rest is looked up case by case. */
     private Denotation call(Function function, List<Term> terms, List<Value> arguments) {
+        if (cancelled.getAsBoolean()) {
+            throw new Z3Exception("cancelled");
+        }
         int index = arguments.size();
         if (index == terms.size()) {
             return cell(new Cell(function, List.copyOf(arguments)));
