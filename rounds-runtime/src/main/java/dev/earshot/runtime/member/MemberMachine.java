@@ -469,7 +469,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         return it != null && it.result == null && !it.gone.isEmpty();
     }
 
-    /** Whether the instance is {@linkplain #isDeserted deserted} by this peer. */
+    /**
+     * Whether the instance is {@linkplain #isDeserted deserted} by this peer.
+     *
+     * @hidden
+     */
+    @Internal
     public boolean isDesertedBy(long number, int peer) {
         return isDeserted(number) && live.get(number).gone.contains(peer);
     }
