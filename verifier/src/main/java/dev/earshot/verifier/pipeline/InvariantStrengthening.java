@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.inference.clauses.UnspokenFields;
 import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.lemmas.LemmaText;
+import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.InferredLemmas;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the search for the invariants that a specification lacks, and decides all obligations anew with them. They are
@@ -166,14 +168,28 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             if (!each.getValue().isProved()
                     && (stronger.isInferred(each.getKey())
                             || wereProved.contains(each.getKey().name()))) {
-                return rejected("with it, \"" + each.getKey().name() + "\" is "
-                        + each.getValue().report().verdict().strength());
+                String why = '"' + each.getKey().name() + "\" is "
+                        + each.getValue().report().verdict().strength();
+                boolean isOfSteps = each.getKey().kind() == Obligation.Kind.LINK
+                        && !lemmas.steps().isEmpty()
+                        && !lemmas.invariants().isEmpty();
+                return isOfSteps ? provedWithoutSteps(lemmas, why, open, notes) : rejected("with it, " + why);
             }
         }
         stronger.tellAll(decided);
         return decided.areProved()
                 ? new SystemProofs<>(stronger, decided)
                 : new SystemProofs<>(stronger, decided, open, notes);
+    }
+
+    /** A step of a termination that is not proved again must not cost the proofs of safety. */
+    private SystemProofs<P> provedWithoutSteps(
+            InferredLemmas lemmas, String why, Optional<InvariantSearch.FirstOpenGoal> open, List<String> notes) {
+        String note = "the inferred steps of good rounds are not used: with them, " + why;
+        return proved(
+                lemmas.withoutSteps(),
+                open,
+                Stream.concat(notes.stream(), Stream.of(note)).toList());
     }
 
     /** The names of the obligations that are proved. */

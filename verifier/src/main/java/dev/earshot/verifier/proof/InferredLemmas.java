@@ -86,6 +86,14 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
         return at;
     }
 
+    /** The invariants alone. */
+    public InferredLemmas withoutSteps() {
+        return new InferredLemmas(
+                invariants,
+                List.of(),
+                statements.stream().limit(invariants.size()).toList());
+    }
+
     /** Whether nothing is added to the system. */
     public boolean isEmpty() {
         return invariants.isEmpty() && steps.isEmpty();

@@ -126,6 +126,26 @@ class InvariantStrengtheningTest {
 
     @Tag("medium")
     @Test
+    void a_step_that_is_not_proved_leaves_the_invariants_in_use() {
+        Protocol<Fuse> ending = Protocol.of(Fuse::new, spec -> {
+            spec.property("never fired", g -> g.none(p -> p.fired));
+            spec.termination("ends").then("first", g -> true).then("young", g -> g.forAll(p -> p.age == 0));
+        });
+        InferredLemmas lemmas = new InferredLemmas(
+                List.of(new InferredLemmas.Invariant("calm", false, Map.of(0, StoredTerm.of(CALM)))),
+                List.of(new InferredLemmas.Step(
+                        0, 0, Map.of(0, StoredTerm.of(formula(g -> g.forAll(p -> p.age == 7)))))),
+                List.of());
+
+        SystemProofs<Fuse> result = proved(ending, lemmas);
+
+        assertThat(result.context().lemmas).isEqualTo(lemmas.withoutSteps());
+        assertThat(result.unproved()).singleElement().asString().endsWith("young");
+        assertThat(result.notes()).singleElement().asString().startsWith("the inferred steps of good rounds are not");
+    }
+
+    @Tag("medium")
+    @Test
     void a_step_of_a_termination_is_proved_too_and_replaces_nothing_that_is_stated() {
         Term disarmed = formula(g -> g.none(p -> p.armed));
 
