@@ -1,6 +1,7 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.progress.RoundTrips;
+import dev.earshot.runtime.progress.Timestamps;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
@@ -66,7 +67,10 @@ final class MemberOutbox {
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
-                batch.timestamps = roundTrips == null ? null : roundTrips.toSend(q, clock);
+                Timestamps timestamps = roundTrips == null ? null : roundTrips.toSend(q, clock);
+                if (timestamps != null) {
+                    batch.timestamps = timestamps;
+                }
                 transport.deliver(q, batch);
             }
         }
@@ -76,6 +80,7 @@ final class MemberOutbox {
     void reuse(Batch batch) {
         if (spares < spare.length) {
             batch.cut(0);
+            batch.timestamps = null;
             spare[spares++] = batch;
         }
     }

@@ -83,30 +83,41 @@ public final class RoundTrips {
     }
 
     private final Peer[] peers;
+    /** Until when no batch to each member carries a time. Every batch looks here, and most need nothing else. */
+    private final long[] plainUntil;
+
     private long watchUntil = Long.MIN_VALUE;
 
     /** For a member of a group of n. */
     public RoundTrips(int n) {
         peers = new Peer[n];
+        plainUntil = new long[n];
         Arrays.setAll(peers, q -> new Peer());
+        Arrays.fill(plainUntil, Long.MIN_VALUE);
     }
 
     /** There is a sign of trouble, so the next round trips are measured often. */
     public void watch(long now) {
+        if (now >= watchUntil) {
+            Arrays.fill(plainUntil, Long.MIN_VALUE);
+        }
         watchUntil = now + WATCH;
     }
 
     /** What a batch that leaves now carries; null for most batches of a busy member. */
     public @Nullable Timestamps toSend(int to, long now) {
+        return now < plainUntil[to] ? null : timestamps(to, now);
+    }
+
+    private @Nullable Timestamps timestamps(int to, long now) {
         Peer peer = peers[to];
-        boolean isDue = peer.sentAt == NONE || now - peer.sentAt >= (now < watchUntil ? SPACING : CALM_SPACING);
-        if (!isDue && peer.offset == NONE) {
-            return null;
-        }
-        Timestamps timestamps = new Timestamps(isDue ? now : NONE, peer.offset == NONE ? NONE : now + peer.offset);
+        long spacing = now < watchUntil ? SPACING : CALM_SPACING;
+        boolean isDue = peer.sentAt == NONE || now - peer.sentAt >= spacing;
+        long echo = peer.offset == NONE ? NONE : now + peer.offset;
         peer.sentAt = isDue ? now : peer.sentAt;
         peer.offset = NONE;
-        return timestamps;
+        plainUntil[to] = peer.sentAt + spacing;
+        return isDue || echo != NONE ? new Timestamps(isDue ? now : NONE, echo) : null;
     }
 
     /** The member handles a batch with these times, after all that was queued before it. */
@@ -114,6 +125,7 @@ public final class RoundTrips {
         Peer peer = peers[from];
         if (timestamps.sent() != NONE) {
             peer.offset = timestamps.sent() - now;
+            plainUntil[from] = Long.MIN_VALUE;
         }
         // a fast clock at the peer, or a restart here, can give an echo from the future
         long nanos = now - timestamps.echo();
