@@ -98,6 +98,13 @@ class OnePaceTest {
     }
 
     @Test
+    void half_of_the_group_falls_into_step_although_it_is_less_than_two_rounds_apart() {
+        String[] lines = {"crash: p3 + p2 + p1@0ms..317ms", "journal: 0ms", "limit: 120s"};
+
+        assertThat(run("CentralLock", 4, "0.7", lines).isDecided()).isTrue();
+    }
+
+    @Test
     void a_majority_that_is_too_few_joins_the_process_that_is_ahead() {
         SingleInstance<?> run = run(
                 "OneThirdRule",

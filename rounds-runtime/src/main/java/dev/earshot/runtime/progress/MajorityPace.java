@@ -21,7 +21,7 @@ final class MajorityPace {
     private final int[] reachedAtLeap;
 
     private int goal;
-    /** The round since which some process has been more than one round ahead; -1 if none is. */
+    /** The round in which some process was two rounds ahead, if one has been ahead ever since; else -1. */
     private int behindSince = -1;
 
     /** @param patience for how many rounds a minority that is ahead is ignored */
@@ -47,7 +47,8 @@ final class MajorityPace {
     /** Whether a leap begins in this round. */
     boolean leaps(int round, IntPredicate isSilent) {
         if (others.target() <= round + 1) {
-            behindSince = -1;
+            // one whose timeouts end between one and two rounds earlier is two ahead only part of the time
+            behindSince = others.target() > round ? behindSince : -1;
             return false;
         }
         behindSince = behindSince < 0 ? round : behindSince;
