@@ -328,10 +328,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             size.stayed(turn.clock() - contender.placedAt);
         }
         if (!waiting.isEmpty()) {
-            Contender<P> next = waiting.first();
-            boolean isOutrun = !hadPlace || (next.isNew && !next.live.machine.isDormant());
-            size.decided(contender.places, isOutrun, waiting.size(), turn.clock());
+            size.decided(contender.places, !hadPlace || isOutrun(), waiting.size(), turn.clock());
         }
+    }
+
+    /** Whether another member has begun the first instance that waits here. */
+    private boolean isOutrun() {
+        Contender<P> next = waiting.first();
+        return next.isNew && !next.live.machine.isDormant();
     }
 
     /** Gives the places to the instances of the lowest ranks, and ends the bound if it is not needed. */
@@ -355,6 +359,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 releaseFirst();
             } else if (order.compare(waiting.first(), placed.last()) < 0) {
                 holdLast();
+            } else if (isOutrun() && !isStalled && !size.isOverloaded(turn.clock())) {
+                // the instance sends its messages anyway, and without timers here it would time out elsewhere
+                size.addPlace();
             } else {
                 return;
             }

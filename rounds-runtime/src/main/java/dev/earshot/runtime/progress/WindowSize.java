@@ -193,6 +193,11 @@ public final class WindowSize {
         places = Math.max(FEWEST, places - 1);
     }
 
+    /** Another member runs more instances, and messages do not queue. */
+    public void addPlace() {
+        places++;
+    }
+
     /** The bound ends. */
     public void lift() {
         places = MOST;
