@@ -190,11 +190,10 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
                 member.expireTimer(now);
             }
         }
-        long due = Math.min(delayed.next(), member.dueTimer(now));
-        if (due <= now) {
+        if (delayed.next() <= now || member.dueTimer(now) <= now) {
             computes = true;
             // in real time ticks come late, which must not lower the rate of a process with a queue
-            busyUntil = Math.max(freeSince, due) + computing;
+            busyUntil = (delayed.next() <= freeSince ? freeSince : now) + computing;
         }
     }
 
