@@ -165,6 +165,23 @@ class RetryWindowTest {
         assertThat(group.undecided()).isLessThan(5);
     }
 
+    @Tag("medium")
+    @Test
+    void a_member_that_restarts_into_a_backlog_bounds_its_instances_too() {
+        LoadedGroup<?> group = LoadedGroup.of(setting(
+                "LastVoting",
+                3,
+                "delay: 1ms + p0 -> p1 p2 33ms + p1 -> p2 33ms + p2 -> p0 26ms + p2 -> p1 33ms",
+                "crash: p0@0ms..9450ms + p2@3890ms",
+                "compute: 4ms",
+                "journal: 0ms"));
+
+        group.load(36.4);
+        group.runUntil(42);
+
+        assertThat(group.undecided()).isLessThan(20);
+    }
+
     private static SeparateMembers<?> three(SeparateMembers.Network network) {
         return new SeparateMembers<>(
                 setting("LastVoting", 3).protocol(), Collections.nCopies(3, RuleSet.RELEASE_0_7), network);

@@ -180,6 +180,10 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             isStalled = true;
             size.reset(turn.clock());
             bound();
+        } else if (!isBounded
+                && count.getAsInt() > WindowSize.FEWEST
+                && size.cutIfLate(count.getAsInt(), turn.now() - it.deadline)) {
+            bound();
         } else if (size.cutIfQueued(isBounded ? placed.size() : count.getAsInt(), elapsed, turn.clock())) {
             bound();
         }
@@ -359,7 +363,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 releaseFirst();
             } else if (order.compare(waiting.first(), placed.last()) < 0) {
                 holdLast();
-            } else if (isOutrun() && !isStalled && !size.isOverloaded(turn.clock())) {
+            } else if (isOutrun() && !isStalled && size.isIdle(turn.clock())) {
                 // the instance sends its messages anyway, and without timers here it would time out elsewhere
                 size.addPlace();
             } else {

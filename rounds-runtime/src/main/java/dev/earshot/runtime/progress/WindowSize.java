@@ -198,6 +198,28 @@ public final class WindowSize {
         places++;
     }
 
+    /** Whether no member that counts has a queue that could make a first timeout run out. */
+    public boolean isIdle(long now) {
+        return roundTrip(stay, now)
+                .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
+                .isEmpty();
+    }
+
+    /**
+     * The timer of a slow instance is handled late. A member that has started into its own backlog has never seen a
+     * round trip without it, so this cuts the number too.
+     *
+     * @return whether the number was cut
+     */
+    public boolean cutIfLate(int running, long lateNanos) {
+        if (lateNanos <= Math.max(LEAST_AIM_NANOS, AIM * firstTimeout)) {
+            return false;
+        }
+        places = Math.max(FEWEST, running * ((double) firstTimeout / lateNanos));
+        hasSeenLimit = true;
+        return true;
+    }
+
     /** The bound ends. */
     public void lift() {
         places = MOST;
