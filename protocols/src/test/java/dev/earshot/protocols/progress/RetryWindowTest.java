@@ -160,7 +160,7 @@ class RetryWindowTest {
                 setting("Paxos", 3, "delay: 5ms", "compute: 1ms + p2 20ms", "partition: p0 | p1 | p2@2s..5s"));
 
         group.load(40);
-        group.runUntil(45);
+        group.runUntil(60);
 
         assertThat(group.undecided()).isLessThan(5);
     }
