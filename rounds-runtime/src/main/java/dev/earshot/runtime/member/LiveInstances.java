@@ -108,6 +108,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     void recover(Recovered kept, LongFunction<Instance<P>> instances) {
         used = kept.used();
+        if (hasWindow) {
+            window.expectBacklog();
+        }
         kept.results().forEach(archive::put);
         kept.live().forEach((number, persisted) -> {
             LiveInstance<P> it = machines.forInstance(number, instances.apply(number));

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.WindowSize;
@@ -42,6 +43,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     /** While nothing is decided, there is a probe at most once in this many first timeouts. */
     private static final long PROBE = 50;
+
+    /** More instances than this, before the first decision after a restart, are a backlog. */
+    private static final int BACKLOG = 8;
 
     /** The ranks of instances, the first one first. */
     private enum Rank {
@@ -107,6 +111,8 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private @Nullable Contender<P> newest;
 
     private long probeAt;
+    private boolean mayHaveBacklog;
+    private long restartedAt;
 
     /**
      * @param count gives the size of {@code all}
@@ -129,8 +135,29 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         return isBounded;
     }
 
-    /** Whether a new instance has to wait. */
+    /** The member has restarted, and may be given all that was proposed meanwhile. */
+    void expectBacklog() {
+        mayHaveBacklog = true;
+        restartedAt = turn.clock();
+    }
+
+    /** Whether a new instance has to wait. A bound begins if many come between a restart and the first decision. */
     boolean isFull() {
+        mayHaveBacklog &= turn.lastResultAt() < restartedAt;
+        if (mayHaveBacklog && !isBounded && count.getAsInt() > BACKLOG) {
+            mayHaveBacklog = false;
+            all.get().forEach(it -> size.noteFirstTimeout(it.machine.attempt().firstTimeout()));
+            if (size.firstTimeout() <= TimeoutPolicy.LONGEST.toNanos() / HOPELESS) {
+                probeAt = turn.clock() + PROBE * size.firstTimeout();
+                isStalled = true;
+                size.reset(turn.clock());
+                isBounded = true;
+                all.get().stream()
+                        .filter(it -> it.result == null && it.machine.isRunning())
+                        .forEach(this::enter);
+                bound();
+            }
+        }
         return isBounded && placed.size() >= size.places();
     }
 
