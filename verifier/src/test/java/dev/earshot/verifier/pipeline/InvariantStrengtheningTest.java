@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.inference.drafts.ByzantineBenOr;
 import dev.earshot.verifier.proof.InferredLemmas;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.VerificationScheduler;
@@ -122,6 +126,17 @@ class InvariantStrengtheningTest {
                         List.of(),
                         List.of(new InferredLemmas.Step(0, 0, Map.of(0, StoredTerm.of(inferred)))),
                         List.of()));
+    }
+
+    /** Its termination is proved without lemmas, and the prover fails on it with those that agreement needs. */
+    @Tag("heavy")
+    @Test
+    void lemmas_cost_no_obligation_its_earlier_proof() {
+        Report report = new Verifier(Options.usual(), Progress.none(), Reader.create())
+                .inferring(true)
+                .verify(Protocol.of(() -> new ByzantineBenOr(1)));
+
+        assertThat(report.exitCode()).isZero();
     }
 
     @Tag("medium")
