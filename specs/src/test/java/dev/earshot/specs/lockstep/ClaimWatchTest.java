@@ -132,7 +132,7 @@ class ClaimWatchTest {
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageMatching(
                         "claim \"writes\" at ClaimWatchTest\\.java:\\d+ changed field x of p0 at the start of"
-                                + " round [12]; claims, conditions and output() must not change the state");
+                                + " round [12]; claims, conditions and output\\(\\) must not change the state");
     }
 
     @Test
