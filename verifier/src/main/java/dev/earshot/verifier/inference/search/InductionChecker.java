@@ -327,6 +327,11 @@ final class InductionChecker implements AutoCloseable {
                 .orElse(false);
     }
 
+    /** Whether some goal has held in the small groups, and failed among weighted blocks. */
+    boolean hasFailedWithWeights() {
+        return !telling.isEmpty();
+    }
+
     private boolean failsWithWeights(ProofGraphNode goal) {
         // a goal may have got its lemmas before the group was known to be telling
         Optional<SmallGroup> failing =

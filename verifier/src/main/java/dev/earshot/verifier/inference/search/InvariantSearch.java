@@ -313,6 +313,13 @@ public final class InvariantSearch {
             if (outcome == StopReason.REFUTED || outcome == StopReason.CANCELLED) {
                 return outcome;
             }
+            if (outcome != StopReason.PROVED && induction.hasFailedWithWeights()) {
+                // a wrong threshold fails in just such a group, and a run against it ends the search
+                listener.failsInLargeGroup();
+                if (budget.isCancelled()) {
+                    return StopReason.CANCELLED;
+                }
+            }
             if (outcome != StopReason.PROVED) {
                 failed.add(obligation);
                 if (ending == StopReason.PROVED) {
