@@ -31,7 +31,7 @@ class JdkValuesTest {
 
         assertThat(earshot("run Stubborn --n 2 --inputs " + value + "," + value).both())
                 .contains(value, "decided=1");
-        assertThat(earshot("run Stubborn --n 2 --inputs tea,tea").err()).contains("\"tea\" is no ");
+        assertThat(earshot("run Stubborn --n 2 --inputs tea,tea").err()).contains("\"tea\" is not a");
         assertThat(earshot("explore Stubborn --n 2").both()).contains("REFUTED");
         String replay = earshot("sample Stubborn --n 2").both().replaceFirst("(?s).* (replay \\S+json).*", "$1");
         assertThat(earshot(replay).both()).contains("REFUTED");
