@@ -146,7 +146,7 @@ public final class DecisionCatchUp {
     /** Learns what the peers have sent with their answers, and returns whether more may follow. */
     private boolean learnPages() {
         SortedMap<Long, AscendingResults.Told> results = pages.take();
-        long lowest = results.isEmpty() ? 0 : history.lowestIfFull();
+        long lowest = results.isEmpty() ? 0 : history.lowestToLearn(results.keySet());
         // a peer that answers late must not evict higher results with its old ones
         results.headMap(lowest).keySet().forEach(instance -> history.known.add(instance, instance));
         results.tailMap(lowest).forEach((instance, told) -> learn(told.from(), instance, told.value()));
@@ -224,21 +224,20 @@ public final class DecisionCatchUp {
                 }
             }
         }
-        if (host.hadSilentPeerSince(now - STALLED) && runsOneLeftBy(to, missing)) {
-            // it may be decided once the silent peer is heard, and a new incarnation learns on while it has no answer
-            return;
+        InstanceSet deserted =
+                undecided(it -> machine.isDesertedBy(it.name.instance(), to)).and(known);
+        if (deserted.runs() > 0 && host.hadSilentPeerSince(now - STALLED)) {
+            // they may be decided once the silent peer is heard, and a new incarnation learns on while it has no answer
+            boolean hasSentResults = tells && left < MOST_RESULTS;
+            if (!hasSentResults) {
+                return;
+            }
+            // results are learned only with an answer
+            held.addAll(deserted);
         }
         InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
         InstanceSet barred = missing.and(history.barred).without(known).coarsen(MOST_ANSWERED_RUNS);
         send(to, new CatchUpMessage.Answer(held.coarsen(MOST_ANSWERED_RUNS), forgotten, barred, machine.usedUpTo()));
-    }
-
-    private boolean runsOneLeftBy(int peer, InstanceSet instances) {
-        MemberMachine<?> machine = history.machine.get();
-        return undecided(it -> machine.isDesertedBy(it.name.instance(), peer))
-                        .and(instances)
-                        .runs()
-                > 0;
     }
 
     /** An instance whose result cannot be told may linger for ever, so a peer gets a limited time to take part. */

@@ -3,7 +3,9 @@ package dev.earshot.runtime.instances;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
-import java.util.SortedMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -84,10 +86,14 @@ public final class InstanceHistory {
         return barred;
     }
 
-    /** The lowest number of a retained result if a further one would evict one, and else 0. */
-    long lowestIfFull() {
-        SortedMap<Long, Object> results = machine.get().results();
-        return results.size() >= retained ? results.firstKey() : 0;
+    /** The lowest number that stays, if the member keeps the highest of its results and of these. There must be one. */
+    long lowestToLearn(Set<Long> offered) {
+        NavigableSet<Long> all = new TreeSet<>(machine.get().results().keySet());
+        all.addAll(offered);
+        while (all.size() > retained) {
+            all.pollFirst();
+        }
+        return all.first();
     }
 
     boolean isKnown(long instance) {

@@ -118,6 +118,50 @@ class LostAndWrongResultsTest {
     }
 
     @Test
+    void old_results_that_come_late_fill_only_the_room_that_is_left() {
+        group.start(0, 1, 2);
+        group.crash(1);
+        group.run(3000);
+        LongStream.rangeClosed(1, 64).forEach(i -> group.decide(i, 7));
+        group.run(30_000);
+        group.start(1);
+        group.crash(2);
+        group.run(3000);
+        LongStream.rangeClosed(65, 120).forEach(i -> group.decide(i, 7));
+        group.run(30_000);
+        group.start(2);
+        awaitAllReady();
+        group.loseJournal(0);
+        group.lost = mail -> mail.from() == 2 && has(mail, CatchUpMessage.class);
+        group.start(0);
+        group.run(8000);
+        group.lost = mail -> false;
+        awaitAllReady();
+
+        assertThat(group.get(0).results()).hasSize(64).allMatch(it -> it.instance() > 56);
+    }
+
+    @Test
+    void results_are_learned_while_a_cut_link_keeps_an_old_instance_open() {
+        group.start(0, 1, 2);
+        LongStream.rangeClosed(1, 20).forEach(i -> group.decide(i, 7));
+        group.run(3000);
+        group.lost = mail -> mail.from() + mail.to() == 3;
+        group.crash(0);
+        group.propose(1, 0, 21, 7);
+        group.run(5000);
+        group.loseJournal(0);
+        group.lost = mail -> mail.from() + mail.to() == 3 || (mail.from() == 0 && has(mail, CatchUpMessage.class));
+        group.start(0);
+        group.run(500);
+        group.lost = mail -> mail.from() + mail.to() == 3;
+        group.run(45_000);
+
+        assertThat(group.get(0).results()).hasSize(20);
+        assertThat(group.get(0).status().isLearning()).isTrue();
+    }
+
+    @Test
     void a_peer_that_answers_late_evicts_no_higher_result_with_its_old_ones() {
         leaveP2WithOldResults();
         group.loseJournal(0);
