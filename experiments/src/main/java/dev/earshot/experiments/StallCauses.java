@@ -3,6 +3,7 @@ package dev.earshot.experiments;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.QuantityNormaliser;
+import dev.earshot.runtime.text.UnknownFormException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -78,12 +79,12 @@ public record StallCauses(
     }
 
     private static TimeRange range(String uniform) {
-        List<Long> times = TIME.matcher(uniform)
-                .results()
-                .map(time -> NamedValues.span(time.group()).toNanos())
-                .toList();
-        // a lower end of 0 needs no unit
-        return new TimeRange(times.size() < 2 ? 0 : times.get(0), times.isEmpty() ? 0 : times.get(times.size() - 1));
+        NamedValues call = NamedValues.of(uniform);
+        if (!call.is("uniform", 2)) {
+            throw new UnknownFormException(uniform);
+        }
+        return new TimeRange(
+                call.span(0, "least").toNanos(), call.span(1, "most").toNanos());
     }
 
     /** The probability that a random change to other delays comes within a run of this length. */

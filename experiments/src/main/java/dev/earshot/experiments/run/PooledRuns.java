@@ -55,7 +55,7 @@ public final class PooledRuns {
         costsToRuns += measured.histogram().isPresent()
                 ? stalls.costToOneRun(timeout, measured.histogram().get(), measured.get(Metric.MEASURED))
                 : stalls.costToOneInstance(timeout);
-        double chance = stalls.chanceOfOtherDelays(measured.get(Metric.MEASURED));
+        double chance = stalls.chanceOfOtherDelays(length(measured));
         if (chance > 0) {
             changesOfDelay += chance;
             costsOfChanges += chance * (double) limit;
@@ -85,6 +85,12 @@ public final class PooledRuns {
             one.addUndecided(1, limit);
         }
         parts.add(new PooledLatencies.RunLatencies(run.seed(), one.latencies()));
+    }
+
+    /** About how long the run took. The length of its warm-up is not stored, but the number of its instances is. */
+    private static double length(Measurements run) {
+        double counted = run.histogram().map(it -> (double) it.count()).orElse(0.0);
+        return run.get(Metric.MEASURED) * (counted == 0 ? 1 : Math.max(1, run.get(Metric.PROPOSED) / counted));
     }
 
     /** Whether a round of these settings can wait out its timeout by chance. */

@@ -68,9 +68,10 @@ class LastingFaultsTest {
 
     /** After the change, a round trip takes 30 ms. None of these runs meets it. */
     @Tag("medium")
-    @Test
-    void a_short_timeout_is_not_cleared_before_runs_have_met_the_later_delays() throws InterruptedException {
-        String change = "delay: 1ms; change-at: uniform(0ms, 100s); later-delay: 15ms";
+    @ParameterizedTest
+    @ValueSource(strings = {"uniform(0ms, 100s)", "uniform(0ms, 0.0277h)", "uniform(50ms, 100s); warm-up: 60ms"})
+    void a_short_timeout_is_not_cleared_before_runs_have_met_the_later_delays(String time) throws InterruptedException {
+        String change = "delay: 1ms; later-delay: 15ms; change-at: " + time;
 
         Comparison comparison = compare(study(change, "40ms", 400), study(change, "5ms", 400));
 
