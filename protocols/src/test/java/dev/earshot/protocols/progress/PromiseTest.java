@@ -163,7 +163,7 @@ class PromiseTest {
     @Tag("heavy")
     @Test
     void a_backoff_that_decays_gives_it_up_as_the_manual_says() {
-        assertThat(search(4, 960, 400, "timeout: backoff(100ms, 2, 2s, 0.5)", "limit: 600s")
+        assertThat(search(4, 960, 400, "timeout: backoff(100ms, 2, 2s, 0.5)", "rules: 0.6", "limit: 600s")
                         .fate()
                         .kind())
                 .isEqualTo(ScheduleOutcome.Kind.STALLED);
