@@ -23,10 +23,12 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
+import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Settings;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -433,10 +435,17 @@ class DiagnosisTest {
 
     /** A verifier whose proofs run out of budget at once. */
     private static Verifier starved() {
+        return starved(tier -> true);
+    }
+
+    /** A verifier whose strategies of these tiers have too little effort for any proof. */
+    private static Verifier starved(Predicate<Tier> tiers) {
         Options toy = ToyBudget.options();
         Settings usual = toy.proving();
         List<Settings.Attempt> tiny = usual.attempts().stream()
-                .map(each -> new Settings.Attempt(each.tier(), new Effort(50, 50), each.seed()))
+                .map(each -> tiers.test(each.tier())
+                        ? new Settings.Attempt(each.tier(), new Effort(50, 50), each.seed())
+                        : each)
                 .toList();
         Options options = new Options(
                 new Settings(tiny, usual.finite(), 1, 3, 3),
@@ -467,8 +476,10 @@ class DiagnosisTest {
     @Test
     @Tag("heavy")
     void the_premises_that_give_a_proof_are_printed_to_paste() {
-        Report report =
-                ToyBudget.verifier().verify(Protocol.of(GuidanceTest.LargeTally::new, GuidanceTest.LargeTally::claims));
+        // the instances that models choose have this tier's budget, and need no advice for so small an example
+        Verifier byPatterns = starved(Tier.QUORUMS::equals);
+
+        Report report = byPatterns.verify(Protocol.of(GuidanceTest.LargeTally::new, GuidanceTest.LargeTally::claims));
 
         assertThat(diagnosis(claim(report, "adds up")).paste())
                 .containsExactly("spec.proof(\"adds up\").using(\"range\");");
