@@ -141,7 +141,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         String reason = isStuck ? "inference found no invariants for the open goal" : "inference reached its budget";
         List<String> unspoken = UnspokenFields.of(stated.protocol, stated.system);
         if (!unspoken.isEmpty()) {
-            return reason + ", and cannot speak of " + String.join(", or of ", unspoken)
+            return reason + ", and it has no lemmas about " + String.join(", or about ", unspoken)
                     + "; if the proof depends on that state, all invariants about it must be stated";
         }
         return reason

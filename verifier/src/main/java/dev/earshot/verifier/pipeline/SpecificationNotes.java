@@ -44,8 +44,8 @@ final class SpecificationNotes {
     private static List<String> constraints(RoundSystem system) {
         return system.constraints().stream()
                 .map(constraint -> "the constraint \"" + constraint.name() + "\" is "
-                        + constraint.at().get(0).formula() + " (" + constraint.where() + "); of other "
-                        + (isOfStart(constraint) ? "inputs" : "n and parameters") + " nothing is said")
+                        + constraint.at().get(0).formula() + " (" + constraint.where() + "); other "
+                        + (isOfStart(constraint) ? "inputs" : "n and parameters") + " are not covered")
                 .toList();
     }
 

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailedInferenceTest {
-    private static final String ADVICE = "inference found no invariants for the open goal, and cannot speak of the"
-            + " contents of pending; if the proof depends on that state, all invariants about it must be stated";
+    private static final String ADVICE =
+            "inference found no invariants for the open goal, and it has no lemmas about the"
+                    + " contents of pending; if the proof depends on that state, all invariants about it must be stated";
 
     private static final String UNFINISHED =
             "the long searches for runs have not ended, and might still refute an open claim";
