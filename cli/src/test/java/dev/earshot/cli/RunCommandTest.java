@@ -94,9 +94,8 @@ class RunCommandTest {
     void many_instances_are_added_up() throws IOException {
         Ran text = run("BenOr", "--n", "3", "--inputs", "true,true,true", "--instances", "20", "--in-flight", "4");
         assertThat(text.out())
-                .startsWith(
-                        "RAN 20 instances on Akka   BenOr   n=3, inputs true,true,true\n"
-                                + "  decided true in 20 instances\n  all had decided after 2 to 2 rounds, 2.00 on average\n  took ")
+                .startsWith("RAN 20 instances on Akka   BenOr   n=3, inputs true,true,true\n"
+                        + "  decided true in 20 instances\n  all had decided after 2 rounds\n  took ")
                 .endsWith("RESULT instances=20 decided=20 undecided=0 refuted=0 rounds=2 held=10 untested=0\n");
 
         JsonNode json = new ObjectMapper()

@@ -2,7 +2,9 @@ package dev.earshot.cli.console;
 
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,18 @@ public final class Words {
     /** A count with its noun, as in {@code 1 round} and {@code 2 rounds}. */
     public static String count(long number, String thing) {
         return number + " " + thing + (number == 1 ? "" : thing.endsWith("s") ? "es" : "s");
+    }
+
+    /** How many rounds several runs took, as in {@code 4 to 12 rounds, 5.30 on average}, or {@code 4 rounds} if all agree. */
+    public static String rounds(IntSummaryStatistics rounds) {
+        return rounds.getMin() == rounds.getMax()
+                ? count(rounds.getMax(), "round")
+                : String.format(
+                        Locale.ROOT,
+                        "%d to %d rounds, %.2f on average",
+                        rounds.getMin(),
+                        rounds.getMax(),
+                        rounds.getAverage());
     }
 
     /**

@@ -175,13 +175,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
             lines.addAll(help());
             IntSummaryStatistics rounds = tally.rounds();
             if (rounds.getCount() > 0) {
-                lines.add(String.format(
-                        Locale.ROOT,
-                        "%s had decided after %d to %d rounds, %.2f on average",
-                        whoseRoundsCount(),
-                        rounds.getMin(),
-                        rounds.getMax(),
-                        rounds.getAverage()));
+                lines.add(whoseRoundsCount() + " had decided after " + Words.rounds(rounds));
             }
             lines.add("took " + seconds() + " s");
         }

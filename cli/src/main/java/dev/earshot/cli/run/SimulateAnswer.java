@@ -126,14 +126,9 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                 lines.add("the last process decided at " + millis(times.get(0)) + " to "
                         + millis(times.get(times.size() - 1)) + ", "
                         + millis(times.get((times.size() - 1) / 2)) + " in the median");
-                lines.add(String.format(
-                        Locale.ROOT,
-                        "after %d to %d rounds, %.2f on average%s%s",
-                        all.rounds().getMin(),
-                        all.rounds().getMax(),
-                        all.rounds().getAverage(),
-                        all.decided() < all.runs() ? ", in the runs that were decided" : "",
-                        all.origins().told() > 0 ? ", not counting told results" : ""));
+                lines.add("after " + Words.rounds(all.rounds())
+                        + (all.decided() < all.runs() ? ", in the runs that were decided" : "")
+                        + (all.origins().told() > 0 ? ", not counting told results" : ""));
             }
             lines.add(String.format(Locale.ROOT, "%.1f messages a run", all.messages() / (double) all.runs()));
         }
