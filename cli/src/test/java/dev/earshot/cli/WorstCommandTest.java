@@ -124,7 +124,7 @@ class WorstCommandTest {
                 "OneThirdRule --n 4 --close first(2) --catch-up never --limit 300ms | good round 1 of 2, Vote, never came: \"uniform-more-than(2/3)\" did not hold in any of the 60 rounds",
                 "OneThirdRule --n 4 --close first(2) --catch-up never --limit 300ms | heard 2 of 4; they closed 240 times with enough heard, 0 by timeout",
                 "OneThirdRule --n 4 --close first(2) --catch-up never --limit 300ms | --catch-up never, there are no timed rounds to fall back on",
-                "LastVoting --n 3 --delay 2500ms | the largest timeout is 2s; progress needs more than twice the delay",
+                "OneThirdRule --n 5 --delay '1ms + p0 p1 <-> p2 p3 5s' --limit 30s | the largest timeout is 2s; progress needs more than twice the delay",
                 "OneThirdRule --n 4 --close first(2) --timeout never --limit 1s | with --timeout never, there are no timed rounds",
                 "OneThirdRule --n 4 --close first(2) --limit 500ms | timed rounds would give a result, and begin after ten timeouts",
                 "LastVoting --n 3 --crash 'p1 + p0@1ms..9ms' | p0 p1 had crashed; a process that restarts without a journal",

@@ -89,6 +89,24 @@ class OnePaceTest {
                 .isInfinite();
     }
 
+    /** p2 hears only the fast p0, while p1 keeps pulling p3 and p4 a few rounds ahead. */
+    @Test
+    void a_fast_clock_and_endless_restarts_do_not_keep_the_others_apart() {
+        SingleInstance<?> run = run(
+                "LastVoting",
+                5,
+                "0.7",
+                "delay: 10ms + p0 -> p1 400ms + p1 -> p3 380ms + p1 -> p2 p4 400ms + p2 -> p1 390ms + p3 -> p4 90ms"
+                        + " + p4 -> p3 100ms",
+                "partition: cut(p0 p2 -> p1 p4)@0ms..118930ms + cut(p3 -> p2)@0ms..59465ms",
+                "crash: restarts(p1, up 800ms, down 2s)",
+                "clocks: p0 10",
+                "journal: 0ms",
+                "limit: 150s");
+
+        assertThat(IntStream.of(2, 3, 4)).allMatch(p -> run.episode().result(p).isPresent());
+    }
+
     @Test
     void a_process_that_is_back_need_not_wait_for_a_repeat() {
         String[] lines = {"delay: 1ms", "crash: p1 + p3@0ms..20s", "journal: 1ms", "limit: 20400ms"};

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.stall.FaultSchedule;
+import dev.earshot.experiments.stall.FaultScheduleSpace;
+import dev.earshot.experiments.stall.Quirk;
 import dev.earshot.experiments.stall.ScheduleOutcome;
 import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -18,12 +20,14 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promise itself, read from the heard-of sets of an algorithm that never decides and closes its rounds early. */
 class PromiseTest {
@@ -84,7 +88,7 @@ class PromiseTest {
             int first = 2 * phase;
             boolean perfect = live.stream()
                     .flatMap(p -> record.processes().get(p.index()).rounds().subList(first, first + 2).stream())
-                    .allMatch(it -> it.heardOf().equals(live));
+                    .allMatch(it -> live.minus(it.heardOf()).isEmpty());
             inARow = perfect ? inARow + 1 : 0;
             if (inARow == record.n() + 2) {
                 streaks++;
@@ -103,13 +107,17 @@ class PromiseTest {
                 return ScheduleOutcome.of(ScheduleOutcome.Kind.SKIPPED);
             }
         }
-        int from = episode.record().rounds();
+        RunRecord untilStable = episode.record();
+        int from = schedule.steady().stream()
+                .mapToInt(p -> untilStable.processes().get(p.index()).rounds().size())
+                .max()
+                .orElseThrow();
         for (long seconds = 1; seconds <= base.limit().toSeconds(); seconds += 1 + seconds / 4) {
             long nanos = Duration.ofSeconds(seconds).toNanos();
             while (simulation.advance(schedule.stableAt() + nanos)) {
                 // until the next look
             }
-            if (isKept(episode.record(), PidSet.all(schedule.n()).minus(schedule.crashed()), from)) {
+            if (isKept(episode.record(), schedule.steady(), from)) {
                 return new ScheduleOutcome(ScheduleOutcome.Kind.DECIDED, nanos);
             }
         }
@@ -158,6 +166,20 @@ class PromiseTest {
     void it_is_kept_with_each_policy_whose_cap_is_twice_the_delay(int n, int boundMillis, String timeout) {
         check(n, boundMillis, 400, timeout, "0.6");
         check(n, boundMillis, 200, timeout, "0.7");
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void it_is_kept_with_a_quarter_of_the_timeout_whatever_a_minority_does(int n) {
+        Setting base = Schedules.setting(RESTLESS, n, "limit: 600s");
+        FaultScheduleSpace schedules =
+                Schedules.all(Schedules.setting("LastVoting", n), 480).widened(EnumSet.allOf(Quirk.Kind.class), false);
+
+        WorstScheduleSearch.Found found = new WorstScheduleSearch(schedules, it -> fate(base, it), () -> false)
+                .run(Long.getLong("seeds.first", 0), Integer.getInteger("seeds.count", 200), tried -> {});
+
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("heavy")

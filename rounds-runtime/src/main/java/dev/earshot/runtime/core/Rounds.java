@@ -485,7 +485,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             settle();
             return;
         }
-        if (pace != null && !afterwards.isQuiet() && !pace.tick()) {
+        if (pace != null && !afterwards.isQuiet() && !pace.tick(now)) {
             repeat(round);
             return;
         }
@@ -495,6 +495,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (afterwards.isQuiet()) {
             quietTimeout();
+            return;
+        }
+        if (pace != null && pace.awaitsMajority(now)) {
+            context.counters.repeated++;
+            outbound.transmit(effects, afterwards.progress(round));
+            settle();
             return;
         }
         expired = true;

@@ -170,8 +170,13 @@ public final class ProgressState {
     }
 
     /** A timer ran out. Returns whether the timeout is over; if it is not, the process repeats its messages. */
-    public boolean tick() {
-        return timing == null || timing.tick();
+    public boolean tick(long now) {
+        return timing == null || timing.tick(now);
+    }
+
+    /** Whether the current round stays open after its timeout, since a majority is heard and is still behind. */
+    public boolean awaitsMajority(long now) {
+        return timing instanceof TimedFallback fallback && fallback.awaitsMajority(now);
     }
 
     /** The timeout of the round is over. */

@@ -62,8 +62,9 @@ final class SilenceDetector {
     /** A message of the round came. */
     void heard(int from, int round, long now) {
         if (missedRound[from] >= 0) {
-            // only a late message tells how long the round should have waited; a lost one tells nothing
-            long needed = round <= missedRound[from] ? now - missedSince[from] : 0;
+            // only a late message tells how long the round should have waited; a loss or an outage tells nothing
+            long late = now - missedSince[from];
+            long needed = round <= missedRound[from] && late < timeout ? late : 0;
             grace[from] = Math.min(LONGEST_GRACE, 2 * Math.max(grace[from], needed));
             missedRound[from] = -1;
         }

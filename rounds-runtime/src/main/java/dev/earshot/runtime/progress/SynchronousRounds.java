@@ -68,7 +68,7 @@ final class SynchronousRounds implements TimedRounds {
     }
 
     @Override
-    public boolean tick() {
+    public boolean tick(long now) {
         return true;
     }
 

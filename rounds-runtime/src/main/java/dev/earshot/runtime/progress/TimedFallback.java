@@ -40,6 +40,9 @@ final class TimedFallback implements TimedRounds {
     /** When a majority had arrived in the current round, and the least time that this has taken in any round. */
     private long majorityAt = NEVER;
 
+    /** When the meeting round had passed the current one. */
+    private long passedAt = NEVER;
+
     private long quickestMajority = NEVER;
     /** The last round that was complete, and how long it took if that measures the network. */
     private int completed = -1;
@@ -72,7 +75,7 @@ final class TimedFallback implements TimedRounds {
         // an enforced condition, or the quorum among liars, already keeps a minority from running ahead
         boolean canRunAhead = kept == 0 && regime.liars() == 0;
         this.majority = canRunAhead && regime.has(RuntimeRule.MAJORITY_PACE)
-                ? new MajorityPace(regime.n(), self, others, blocks.blockRounds())
+                ? new MajorityPace(regime.n(), self, others, blocks)
                 : null;
     }
 
@@ -90,6 +93,7 @@ final class TimedFallback implements TimedRounds {
         round = number;
         openedAt = now;
         majorityAt = NEVER;
+        passedAt = NEVER;
     }
 
     @Override
@@ -128,27 +132,44 @@ final class TimedFallback implements TimedRounds {
 
     @Override
     public long interval(long now) {
-        return tickNanos();
+        long left = passedAt == NEVER ? NEVER : timeout / 2 - (now - passedAt);
+        if (ticks >= TICKS && majority != null && majorityAt != NEVER) {
+            left = Math.min(left, timeout - (now - majorityAt));
+        }
+        return Math.max(1, Math.min(tickNanos(), left));
     }
 
     private long tickNanos() {
         return (timeout + TICKS - 1) / TICKS;
     }
 
+    /** At the pace of a majority, the timeout counts from its arrival, and half a timeout from when it has gone on. */
     @Override
-    public boolean tick() {
+    public boolean tick(long now) {
         // the first tick after the quorum has arrived may come at once, and does not count
         ticks = hasQuorum() ? ticks + 1 : -1;
         timers++;
-        return ticks >= TICKS;
+        if (passedAt != NEVER && now - passedAt >= timeout / 2) {
+            return true;
+        }
+        return ticks >= TICKS && (majority == null || majorityAt == NEVER || now - majorityAt >= timeout);
+    }
+
+    /** Whether a majority is heard, and has not arrived in the current round. The round then outlasts its timeout. */
+    boolean awaitsMajority(long now) {
+        return majority != null
+                && majorityAt == NEVER
+                && passedAt == NEVER
+                && majority.meetingRound(round, q -> silence.isSilent(q, now)) >= 0;
     }
 
     /**
      * Repeats make up for loss, but would keep the queues of an overloaded process full. So their pauses double, and a
-     * process that lags gets one in each timeout.
+     * process that lags gets one in each timeout. Until a majority has arrived it gets two, as it may have been cut off.
      */
     boolean repeatsTo(int process) {
         return timers % TICKS == 0
+                || (timers == TICKS / 2 && majorityAt == NEVER && regime.has(RuntimeRule.GRACE))
                 || (timers < TICKS
                         && Integer.bitCount(timers) == 1
                         && others.reached(process) >= round - 1
@@ -255,8 +276,13 @@ final class TimedFallback implements TimedRounds {
         if (majority == null) {
             return others.target() > round + 1;
         }
-        if (round >= majority.goal() && majority.leaps(round, q -> silence.isSilent(q, now))) {
-            hopefulUntil = majority.goal() + blocks.period();
+        if (round >= majority.goal() && others.target() > round) {
+            IntPredicate isSilent = q -> silence.isSilent(q, now);
+            int meetingRound = majority.meetingRound(round, isSilent);
+            passedAt = meetingRound > round ? Math.min(passedAt, now) : passedAt;
+            if (majority.leaps(round, meetingRound, isSilent)) {
+                hopefulUntil = majority.goal() + blocks.period();
+            }
         }
         return round < majority.goal();
     }

@@ -31,7 +31,7 @@ sealed interface TimedRounds permits TimedFallback, SynchronousRounds {
     long interval(long now);
 
     /** A timer ran out. Returns whether the timeout is over; if it is not, the process repeats its messages. */
-    boolean tick();
+    boolean tick(long now);
 
     /** Whether every message that the current round waits for has come, given who has been heard of in it. */
     boolean isComplete(IntPredicate heard, long now);
