@@ -241,16 +241,22 @@ final class RunTotals {
         long end = all.undecided() > 0 || cutOff && decided < count || count < planned()
                 ? parameters.limit().toNanos()
                 : Math.max(lastWarmDecision, parameters.design().duration());
-        // a run that hangs in its warm-up has spent its time too
-        long start = warmAt == Long.MAX_VALUE
-                ? Math.max(lastDecision, parameters.design().warmNanos())
-                : warmAt;
         return measured.histogram(all)
                 .set(
                         Metric.LATENCY_MEAN,
                         all.undecided() > 0 ? Double.POSITIVE_INFINITY : Math.rint(all.sum() / all.count()))
                 .set(Metric.LATENCY_MAX, all.at(1))
-                .set(Metric.MEASURED, Math.max(0, end - start));
+                .set(Metric.MEASURED, Math.max(0, end - startOfMeasuring(all)));
+    }
+
+    /** The first proposal after the warm-up, unless an instance of the warm-up has hung and held it back. */
+    private long startOfMeasuring(LatencyHistogram measured) {
+        long warmUp = parameters.design().warmNanos();
+        if (warmAt == Long.MAX_VALUE) {
+            return Math.max(lastDecision, warmUp);
+        }
+        boolean wasHeldBack = warmUp > 0 && parameters.load().rate() == 0 && warmAt - warmUp > 2 * measured.at(1);
+        return wasHeldBack ? warmUp : warmAt;
     }
 
     private static double phases(double rounds, RoundOrder order) {
