@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,7 +26,8 @@ import org.jspecify.annotations.NullMarked;
  * @param lasting how long the longest random fault lasts, in nanoseconds; infinite if it may last for the rest of a run
  * @param burst how many messages of a link the longest kind of burst loses, on average
  * @param openLoop whether instances arrive whatever becomes of the earlier ones
- * @param changeOfDelays when the network changes to other delays, if that time is random
+ * @param change when the network changes to other delays or losses, if that time is random
+ * @param crashRate how many random crashes begin in a nanosecond, in the whole group
  */
 @NullMarked
 public record StallCauses(
@@ -37,7 +39,8 @@ public record StallCauses(
         double lasting,
         double burst,
         boolean openLoop,
-        Optional<TimeRange> changeOfDelays) {
+        Optional<TimeRange> change,
+        double crashRate) {
     /** A time that is drawn uniformly between these, in nanoseconds. */
     public record TimeRange(long earliest, long latest) {}
 
@@ -73,9 +76,18 @@ public record StallCauses(
                         .max()
                         .orElse(0),
                 values.apply(Key.LOAD).contains("rate"),
-                changesAtRandom && !values.apply(Key.LATER_DELAY).equals(Key.LATER_DELAY.byDefault())
+                changesAtRandom
+                                && Stream.of(Key.LATER_DELAY, Key.LATER_LOSS)
+                                        .anyMatch(key -> !values.apply(key).equals(key.byDefault()))
                         ? Optional.of(QuantityNormaliser.parse(values.apply(Key.CHANGE_AT), StallCauses::range))
-                        : Optional.empty());
+                        : Optional.empty(),
+                randomTimes(values.apply(Key.CRASH), 0, "every")
+                        .mapToDouble(every -> groupSize(values) / (double) Math.max(1, every))
+                        .sum());
+    }
+
+    private static int groupSize(Function<Key, String> values) {
+        return Integer.parseInt(values.apply(Key.N).strip());
     }
 
     private static TimeRange range(String uniform) {
@@ -87,22 +99,31 @@ public record StallCauses(
                 call.span(0, "least").toNanos(), call.span(1, "most").toNanos());
     }
 
-    /** The probability that a random change to other delays comes within a run of this length. */
-    public double chanceOfOtherDelays(double nanos) {
-        return changeOfDelays
-                .filter(range -> nanos > range.earliest())
+    /** The probability that a random change of the network comes within a run of this length. */
+    public double chanceOfChange(double nanos) {
+        return change.filter(range -> nanos > range.earliest())
                 .map(range ->
                         Math.min(1, (nanos - (double) range.earliest()) / (double) (range.latest() - range.earliest())))
                 .orElse(0.0);
     }
 
     private static long longestRandom(String faults) {
+        return randomTimes(faults, 1, "lasting").max().orElse(0);
+    }
+
+    /** One of the two times of each random fault, in nanoseconds. */
+    private static LongStream randomTimes(String faults, int position, String name) {
         return RANDOM.matcher(faults)
                 .results()
-                .mapToLong(fault ->
-                        NamedValues.of(fault.group()).span(1, "lasting").toNanos())
-                .max()
-                .orElse(0);
+                .mapToLong(fault -> QuantityNormaliser.parse(fault.group(), call -> timeOf(call, position, name)));
+    }
+
+    private static long timeOf(String random, int position, String name) {
+        NamedValues call = NamedValues.of(random);
+        if (!call.is("random", 2)) {
+            throw new UnknownFormException(random);
+        }
+        return call.span(position, name).toNanos();
     }
 
     private static double burstLength(String loss) {

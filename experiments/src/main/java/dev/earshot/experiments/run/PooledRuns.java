@@ -29,10 +29,11 @@ public final class PooledRuns {
 
     private double costsToRuns;
 
-    /** How many of the runs are expected to have met a change to other delays. */
-    private double changesOfDelay;
-    /** What such a change could cost the runs, if their instances never decided after it. */
-    private double costsOfChanges;
+    /** How many random changes of the network the runs are expected to have met, and how many random crashes. */
+    private double changes;
+
+    private double crashes;
+    private long longestLimit;
 
     /** Of no runs. */
     public PooledRuns() {}
@@ -55,11 +56,12 @@ public final class PooledRuns {
         costsToRuns += measured.histogram().isPresent()
                 ? stalls.costToOneRun(timeout, measured.histogram().get(), measured.get(Metric.MEASURED))
                 : stalls.costToOneInstance(timeout);
-        double chance = stalls.chanceOfOtherDelays(length(measured));
-        if (chance > 0) {
-            changesOfDelay += chance;
-            costsOfChanges += chance * (double) limit;
+        double length = length(measured);
+        if (length > 0) {
+            changes += stalls.chanceOfChange(length);
+            crashes += stalls.crashRate() * length;
         }
+        longestLimit = Math.max(longestLimit, limit);
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
@@ -116,16 +118,21 @@ public final class PooledRuns {
         boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
         double stall = !byChance || layout < 3
                 ? 0
-                : layout == 3 ? costsToInstances / parts.size() : Math.max(costsToRuns / parts.size(), ofRareChange());
+                : layout == 3
+                        ? costsToInstances / parts.size()
+                        : Math.max(costsToRuns / parts.size(), Math.max(ofRareFault(changes), ofRareFault(crashes)));
         return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
     }
 
     /**
-     * No timeout bounds what other delays cost: one below their round trip may never decide. So until enough runs have
-     * met the change to show its cost, it counts as the limit.
+     * No timeout bounds what a change of the network or a crash costs. A timeout below the new round trip may never decide,
+     * and nor may an algorithm that needs the crashed process. So until the runs have met enough such faults to show their
+     * cost, one counts as the limit.
+     *
+     * @param expected how many of them all the runs are expected to have met
      */
-    private double ofRareChange() {
-        return changesOfDelay >= PooledLatencies.FEW ? 0 : costsOfChanges / Math.max(1, changesOfDelay);
+    private double ofRareFault(double expected) {
+        return expected >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * (double) longestLimit;
     }
 
     /** All decisions over all the time, per second. */

@@ -31,16 +31,20 @@ class LastingFaultsTest {
     Path folder;
 
     private Path study(String faults, String timeout, int runs) throws InterruptedException {
-        Path out = folder.resolve(timeout);
-        String text =
-                "protocol: ToyLastVoting\ninstances: 20\nlimit: 10s\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: "
-                        + runs + "\ntimeout: " + timeout + "\n" + faults.replace("; ", "\n") + "\n";
+        return study("ToyLastVoting", faults, timeout, runs);
+    }
+
+    private Path study(String protocol, String faults, String timeout, int runs) throws InterruptedException {
+        Path out = folder.resolve(protocol + timeout);
+        String text = "protocol: " + protocol
+                + "\ninstances: 20\nlimit: 10s\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: " + runs
+                + "\ntimeout: " + timeout + "\n" + faults.replace("; ", "\n") + "\n";
         ExperimentRunner.run(Toys.read(text), out, 1, (done, all, earlier) -> {});
         return out;
     }
 
     private static Comparison compare(Path first, Path second) {
-        return Comparison.of(first, second, Set.of(Key.TIMEOUT));
+        return Comparison.of(first, second, Set.of(Key.TIMEOUT, Key.PROTOCOL));
     }
 
     @Test
@@ -77,6 +81,54 @@ class LastingFaultsTest {
 
         assertThat(comparison.regressions(TOLERANCE)).isEmpty();
         assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
+    }
+
+    @Tag("medium")
+    @Test
+    void nor_before_they_have_met_the_later_losses() throws InterruptedException {
+        String change = "later-loss: 0.7; change-at: uniform(0s, 100s)";
+
+        Comparison comparison = compare(
+                study("ToyOneThirdRule", change, "12ms", 200),
+                study("ToyOneThirdRule", change, "backoff(12ms, 2, 2s)", 200));
+
+        assertThat(comparison.regressions(TOLERANCE)).isEmpty();
+        assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
+    }
+
+    /** OneThirdRule takes half as long, but waits for as long as any of its three processes is down. */
+    @Tag("medium")
+    @Test
+    void an_algorithm_is_not_cleared_before_runs_have_met_the_crashes_that_it_cannot_bear()
+            throws InterruptedException {
+        String crashes = "n: 3; journal: 0ms; crash: random(every 100s, lasting 5s)";
+
+        Comparison comparison =
+                compare(study("ToyLastVoting", crashes, "20ms", 20), study("ToyOneThirdRule", crashes, "20ms", 20));
+
+        CostRatio mean = comparison.ratios(comparison.settings().get(0)).get(Criterion.MEAN);
+        assertThat(mean.estimate()).isLessThan(0.6);
+        assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
+    }
+
+    /** OneThirdRule is quicker before and after the crash, in which it decides nothing. */
+    @Tag("medium")
+    @Test
+    void a_stall_that_begins_in_the_warm_up_counts_from_its_end() throws InterruptedException {
+        String stall = "n: 3; journal: 0ms; warm-up: 110ms; crash: p2@90ms..5s";
+
+        Comparison comparison =
+                compare(study("ToyLastVoting", stall, "20ms", 10), study("ToyOneThirdRule", stall, "20ms", 10));
+
+        assertThat(comparison.regressions(TOLERANCE)).hasSize(1);
+    }
+
+    @Test
+    void a_random_fault_may_have_a_decimal_comma() throws InterruptedException {
+        Path study = study(
+                "pause: random(every 2 min, lasting 0,5 sec); crash: random(every 1,5 min, lasting 1s)", "20ms", 4);
+
+        assertThat(compare(study, study).regressions(TOLERANCE)).isEmpty();
     }
 
     /** The truth is what all runs of a population say, and each comparison has a random sample of them. */
