@@ -10,19 +10,14 @@ import java.util.TreeMap;
  * Merges the pages of results that the peers send to a new incarnation. Together the peers may retain more than one member
  * can, and a member evicts what it has learned first. So it learns in the order of the numbers, and keeps the highest.
  *
- * <p>With pages of two, a peer that was down sends 1 and 2, and another sends 65 and 66. Only 1 and 2 are learned, since
+ * <p>A peer that was down sends 1 and 2, and another sends 65 and 66. Only 1 and 2 are learned, since
  * the first peer may also have 3. The others are sent again.
  */
 final class AscendingResults {
     /** A result, and the peer that has sent it. */
     record Told(int from, Object value) {}
 
-    private final int pageSize;
     private final Map<Integer, NavigableMap<Long, Object>> pages = new HashMap<>();
-
-    AscendingResults(int pageSize) {
-        this.pageSize = pageSize;
-    }
 
     void add(int from, long instance, Object value) {
         pages.computeIfAbsent(from, any -> new TreeMap<>()).put(instance, value);
@@ -30,11 +25,8 @@ final class AscendingResults {
 
     /** Empties the pages, and returns the results below which no peer has a further one. */
     SortedMap<Long, Told> take() {
-        long highest = pages.values().stream()
-                .filter(page -> page.size() >= pageSize)
-                .mapToLong(NavigableMap::lastKey)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long highest =
+                pages.values().stream().mapToLong(NavigableMap::lastKey).min().orElse(Long.MAX_VALUE);
         SortedMap<Long, Told> results = new TreeMap<>();
         pages.forEach((from, page) ->
                 page.headMap(highest, true).forEach((instance, value) -> results.put(instance, new Told(from, value))));

@@ -55,7 +55,7 @@ public final class DecisionCatchUp {
 
     private InstanceSet endedLongAgo = InstanceSet.exact();
     private long nextSample = Long.MIN_VALUE;
-    private final AscendingResults pages = new AscendingResults(MOST_RESULTS);
+    private final AscendingResults pages = new AscendingResults();
 
     private boolean asks;
     private long nextQuestion = Long.MIN_VALUE;
@@ -128,9 +128,9 @@ public final class DecisionCatchUp {
             ask(now);
         }
         if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
-            boolean hasFullPage = learnPages();
+            boolean mayHaveMore = learnPages();
             settle();
-            if (hasFullPage) {
+            if (mayHaveMore) {
                 ask(now);
             }
         }
@@ -150,7 +150,7 @@ public final class DecisionCatchUp {
         // a peer that answers late must not evict higher results with its old ones
         results.headMap(lowest).keySet().forEach(instance -> history.known.add(instance, instance));
         results.tailMap(lowest).forEach((instance, told) -> learn(told.from(), instance, told.value()));
-        return results.size() >= MOST_RESULTS;
+        return !results.isEmpty();
     }
 
     private void ask(long now) {
@@ -215,8 +215,11 @@ public final class DecisionCatchUp {
         for (var result : results.entrySet()) {
             long instance = result.getKey();
             if (ended.contains(instance, instance)) {
+                // large results must leave room for the answer, but each page has one, so that no group starves
+                boolean isPageFull = left <= 0 || (left < MOST_RESULTS && host.isBusy(to));
+                left--;
                 // a result among the undecided is not durable yet
-                boolean later = left-- <= 0 || undecided.get(new InstanceId(history.group, instance)) != null;
+                boolean later = isPageFull || undecided.get(new InstanceId(history.group, instance)) != null;
                 if (tells
                         ? later || send(to, new CatchUpMessage.Result(instance, result.getValue()))
                         : awaitsLatecomer(instance)) {

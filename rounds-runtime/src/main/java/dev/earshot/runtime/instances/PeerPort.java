@@ -10,6 +10,9 @@ public interface PeerPort {
     /** Returns false if no frame can hold the part. */
     boolean send(int to, Frame.Part part);
 
+    /** Whether the peer has been sent so much, since it was heard, that further bulk could overflow its intake. */
+    boolean isBusy(int peer);
+
     /** Takes over a peer's result of an instance that has never started here. That is no vote. */
     void learn(int from, InstanceId name, Object result);
 

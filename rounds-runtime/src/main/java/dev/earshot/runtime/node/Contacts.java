@@ -70,6 +70,10 @@ final class Contacts {
         return unanswered[peer] >= MOST_UNANSWERED;
     }
 
+    long unansweredBytes(int peer) {
+        return unanswered[peer];
+    }
+
     void reports(int from, PidSet itsSilent) {
         reported[from] = itsSilent;
         judge();

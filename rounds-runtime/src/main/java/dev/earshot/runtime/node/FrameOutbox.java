@@ -82,6 +82,11 @@ final class FrameOutbox {
         return false;
     }
 
+    /** What was sent or added for the peer since it was last heard. */
+    long unansweredBytes(int peer) {
+        return contacts.unansweredBytes(peer) + bodies[peer].size();
+    }
+
     int version(int peer) {
         return links.isLinked(peer) ? links.version(peer) : 0;
     }

@@ -371,6 +371,12 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         return outbox.add(to, part);
     }
 
+    @Override
+    public boolean isBusy(int peer) {
+        // all members may send as much at once
+        return outbox.unansweredBytes(peer) >= settings.intakeBytes() / (2L * context.n());
+    }
+
     void repeatOffers() {
         shared.repeat(suspected, now);
     }

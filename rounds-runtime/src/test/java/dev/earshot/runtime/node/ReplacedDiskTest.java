@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyCounting;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +69,64 @@ class ReplacedDiskTest {
         assertThat(seats.subList(0, 600)).allMatch(it -> group.decide(it, 8).equals(List.of(7, 7, 7)));
         assertThat(seats.subList(600, 900)).allMatch(it -> group.decide(it, 8).equals(List.of(8, 8, 8)));
         assertThat(group.lostAt(0)).hasToString("none");
+    }
+
+    /** Its result is its input, 70,000 times. */
+    static final class Bulky extends RoundProcess<Integer, String> {
+        int x;
+        boolean decided;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Round<Integer>() {
+                @Override
+                public void send(Outbox<Integer> out) {
+                    out.broadcast(x);
+                }
+
+                @Override
+                public void update(Mailbox<Integer> in) {
+                    if (in.size() == n()) {
+                        x = in.min();
+                        decided = true;
+                    }
+                }
+            });
+        }
+
+        @Override
+        protected Optional<String> output() {
+            return decided ? Optional.of(String.valueOf(x).repeat(70_000)) : Optional.empty();
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void results_are_learned_although_a_page_of_them_exceeds_what_a_peer_is_sent_at_once() {
+        group.blueprint = new GroupDefinition<>(
+                "test",
+                3,
+                1,
+                Protocol.of(Bulky::new, spec -> {
+                    spec.property("agreement", Consensus.agreement());
+                    spec.step("irrevocability", Consensus.irrevocability());
+                }),
+                Integer.class,
+                false);
+        group.results = 512;
+        group.start(0, 1, 2);
+        LongStream.rangeClosed(1, 260).forEach(instance -> group.decide(instance, 7));
+        assertThat(group.get(1).results()).hasSize(260);
+
+        replaceDisk(0);
+
+        assertThat(awaitReady(0)).isLessThan(5_000);
+        assertThat(group.get(0).results()).hasSize(260);
     }
 
     @Test
