@@ -62,8 +62,8 @@ public interface VerificationBackend {
     /** Runs the cross-checks for a proof of all claims that was made elsewhere, and tells whether it may be reported. */
     boolean admitsProofOfAll(Protocol<?> protocol, Setup setup, VerificationScheduler scheduler);
 
-    /** The line that last changes a state field, given by its index, in the last round of a schedule; if that is found. */
-    Optional<Place> lineOfAssignment(Protocol<?> protocol, Schedule schedule, Pid process, int field);
+    /** The lines that give a state field, named by its index, its value in the last round of a schedule; if they are found. */
+    List<Place> linesOfAssignment(Protocol<?> protocol, Schedule schedule, Pid process, int field);
 
     /** The implementation in this module. */
     static VerificationBackend load() {

@@ -68,8 +68,11 @@ public final class PipelineBackend implements VerificationBackend {
     }
 
     @Override
-    public Optional<Place> lineOfAssignment(Protocol<?> protocol, Schedule schedule, Pid process, int field) {
-        return AssignmentLocator.find(protocol, schedule, process, field).map(Place::of);
+    public List<Place> linesOfAssignment(Protocol<?> protocol, Schedule schedule, Pid process, int field) {
+        return AssignmentLocator.find(protocol, schedule, process, field).stream()
+                .map(Place::of)
+                .distinct()
+                .toList();
     }
 
     /** Every row, as if all claims were proved. The bounded check of the other proof's obligations is its maker's duty. */

@@ -12,10 +12,12 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Violation;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,29 +50,85 @@ record BadAssignment(String claim, int rounds, Pid process, int field, boolean c
     /** Takes back what the last round did to one field, in every process, and asks the claim again. */
     private static <P extends RoundProcess<?, ?>> Optional<BadAssignment> undone(
             Protocol<P> protocol, Schedule schedule, Claim<P> claim, List<Pid> witnesses, int field) {
-        int rounds = schedule.rounds().size();
         try {
-            Lockstep<P> run = schedule.start(protocol);
-            schedule.rounds().subList(0, rounds - 1).forEach(run::step);
-            Object[][] before = run.values();
-            run.step(schedule.rounds().get(rounds - 1));
-            List<BadAssignment> changes = new ArrayList<>();
-            for (Pid p : PidSet.all(run.n())) {
-                Object[] values = protocol.fields().values(run.now().at(p));
-                if (Content.differ(before[p.index()][field], values[field])) {
-                    Optional<?> output = run.output(p);
-                    values[field] = before[p.index()][field];
-                    protocol.fields().restore(run.now().at(p), values);
-                    changes.add(new BadAssignment(claim.name(), rounds, p, field, !output.equals(run.output(p))));
-                }
+            FieldChanges<P> changes = new FieldChanges<>(protocol, schedule, claim, field);
+            if (changes.processes.isEmpty() || changes.breakClaim(p -> false)) {
+                return Optional.empty();
             }
-            return changes.isEmpty()
-                            || new ClaimWatch<>(protocol).check(claim, run).isPresent()
-                    ? Optional.empty()
-                    : changes.stream().min(Comparator.comparing(change -> !witnesses.contains(change.process())));
+            return changes.guilty().stream()
+                    .min(Comparator.comparing(p -> !witnesses.contains(p)))
+                    .map(p -> new BadAssignment(
+                            claim.name(), schedule.rounds().size(), p, field, changes.changeOutputOf(p)));
         } catch (ProtocolException | StepException e) {
             // no run need reach the state with one field taken back, so the code may throw in it
             return Optional.empty();
+        }
+    }
+
+    /** What the last round of a schedule does to one field. The change of each process can be taken back. */
+    private static final class FieldChanges<P extends RoundProcess<?, ?>> {
+        /** Those whose field has changed. */
+        final List<Pid> processes;
+
+        private final Protocol<P> protocol;
+        private final Claim<P> claim;
+        private final int field;
+        private final Lockstep<P> run;
+        private final Object[][] before;
+        private final Object[][] after;
+
+        FieldChanges(Protocol<P> protocol, Schedule schedule, Claim<P> claim, int field) {
+            this.protocol = protocol;
+            this.claim = claim;
+            this.field = field;
+            int last = schedule.rounds().size() - 1;
+            run = schedule.start(protocol);
+            schedule.rounds().subList(0, last).forEach(run::step);
+            before = run.values();
+            run.step(schedule.rounds().get(last));
+            after = run.values();
+            processes = PidSet.all(run.n()).stream()
+                    .filter(p -> Content.differ(before[p.index()][field], after[p.index()][field]))
+                    .toList();
+        }
+
+        /**
+         * The processes whose change alone breaks the claim. If it takes several changes, those of a set that breaks it,
+         * and from which none can be left out.
+         */
+        List<Pid> guilty() {
+            List<Pid> alone =
+                    processes.stream().filter(p -> breakClaim(p::equals)).toList();
+            if (!alone.isEmpty()) {
+                return alone;
+            }
+            Set<Pid> together = new LinkedHashSet<>(processes);
+            for (int i = processes.size() - 1; i >= 0; i--) {
+                Pid spared = processes.get(i);
+                if (breakClaim(p -> together.contains(p) && !p.equals(spared))) {
+                    together.remove(spared);
+                }
+            }
+            return List.copyOf(together);
+        }
+
+        /** Whether the claim is false if only these processes change the field. */
+        boolean breakClaim(Predicate<Pid> changing) {
+            processes.forEach(p -> set(p, changing.test(p)));
+            return new ClaimWatch<>(protocol).check(claim, run).isPresent();
+        }
+
+        boolean changeOutputOf(Pid p) {
+            set(p, false);
+            Optional<?> without = run.output(p);
+            set(p, true);
+            return !without.equals(run.output(p));
+        }
+
+        private void set(Pid p, boolean isChanged) {
+            Object[] values = after[p.index()].clone();
+            values[field] = (isChanged ? after : before)[p.index()][field];
+            protocol.fields().restore(run.now().at(p), values);
         }
     }
 }

@@ -81,9 +81,12 @@ public final class RunStory {
         } else if (ConsensusClaims.isGoalOfAllDeciding(protocol.spec(), violation.claim())) {
             sentences.add(undecided());
         }
-        EarliestViolation.of(trace)
-                .flatMap(first -> BadAssignment.of(protocol, schedule.first(first.round()), first))
-                .or(() -> last)
+        Optional<Violation> earliest = EarliestViolation.of(trace);
+        boolean isBrokenBefore = earliest.filter(
+                        first -> first.round() < schedule.rounds().size())
+                .isPresent();
+        earliest.flatMap(first -> BadAssignment.of(protocol, schedule.first(first.round()), first))
+                .or(() -> isBrokenBefore ? Optional.empty() : last)
                 .map(this::assignment)
                 .ifPresent(sentences::add);
         liars().ifPresent(sentences::add);
@@ -153,10 +156,11 @@ public final class RunStory {
     private String assignment(BadAssignment bad) {
         RunStep step = run.steps().get(bad.rounds());
         String value = step.cells().get(bad.process().index()).values().get(bad.field());
-        String place = VerificationBackend.load()
-                .lineOfAssignment(protocol, trace.schedule().first(bad.rounds()), bad.process(), bad.field())
-                .map(Place::toString)
-                .orElse(step.name() + ".update");
+        List<Place> lines = VerificationBackend.load()
+                .linesOfAssignment(protocol, trace.schedule().first(bad.rounds()), bad.process(), bad.field());
+        String place = lines.isEmpty()
+                ? step.name() + ".update"
+                : lines.stream().map(Place::toString).collect(Collectors.joining(", "));
         return "first bad assignment: " + bad.process() + " sets "
                 + run.fields().get(bad.field()) + "=" + value + " " + when(step) + "   " + place;
     }

@@ -9,6 +9,7 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -102,6 +103,84 @@ class RunStoryTest {
 
         assertThat(RunStory.sentences(run))
                 .containsExactly("first bad assignment: p0 sets seen=[5,6] in round 2" + at("seen.add(x);"));
+    }
+
+    @Test
+    void a_process_whose_change_does_no_harm_is_not_blamed() throws IOException {
+        Trace run = run(spec -> spec.property("no two", g -> g.count(p -> p.x == 2) == 0), "no two", 0, 1);
+
+        assertThat(RunStory.sentences(run))
+                .containsExactly("first bad assignment: p1 sets x=2 in round 1" + at("x = next();"));
+    }
+
+    @Test
+    void nor_is_it_where_the_harm_takes_two() {
+        Trace run = run(spec -> spec.property("one two", g -> g.count(p -> p.x == 2) < 2), "one two", 0, 1, 1);
+
+        assertThat(RunStory.of(run)).contains("first bad assignment: p1 sets x=2 in round 1");
+    }
+
+    @Test
+    void a_later_assignment_is_not_called_the_first() {
+        Trace run = run(
+                spec -> {
+                    spec.invariant("at the start", g -> g.forAll(p -> p.x == 0 && p.seen.isEmpty()));
+                    spec.property("undecided", g -> g.none(p -> p.decided()));
+                },
+                "undecided",
+                0);
+
+        assertThat(RunStory.sentences(run)).containsExactly("p0 decided 3 in round 3");
+    }
+
+    /** Fills an array in two statements, and sets a number through a method. */
+    static final class Filler extends DecidingProcess<Integer, Integer> {
+        int[] slots = new int[2];
+        int level;
+
+        @Override
+        protected void init(Integer input) {}
+
+        private void raise(int to) {
+            level = to;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Fill());
+        }
+
+        final class Fill extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                slots[0] = 7;
+                slots[1] = 1;
+                raise(1);
+                raise(7);
+            }
+        }
+    }
+
+    private static String storyOfFiller(StateClaim<Filler> claim) {
+        Schedule schedule = new Schedule(
+                Filler.class.getName(), Map.of(), List.of(0), List.of(), List.of(), List.of(HeardOfSets.complete(1)));
+        return RunStory.of(
+                Trace.execute(Protocol.of(Filler::new, spec -> spec.property("small", claim)), schedule, "small"));
+    }
+
+    @Test
+    void each_line_that_changes_an_array_is_named() throws IOException {
+        assertThat(storyOfFiller(g -> g.forAll(p -> p.slots[0] < 5)))
+                .endsWith(at("slots[0] = 7;") + ", " + at("slots[1] = 1;").strip() + "\n");
+    }
+
+    @Test
+    void a_line_of_another_method_comes_with_its_call() throws IOException {
+        assertThat(storyOfFiller(g -> g.forAll(p -> p.level < 5)))
+                .endsWith("round 1" + at("level = to;") + ", " + at("raise(7);").strip() + "\n");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.tracing;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Lockstep;
@@ -8,8 +9,12 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.verifier.bytecode.classes.ClassCopies;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,20 +41,21 @@ public final class AssignmentLocator {
     private AssignmentLocator() {}
 
     /**
-     * The last line that changes a field of a process in the last round of the schedule. Empty if the classes cannot be
-     * copied, have no line numbers, or if the copy computes another value.
+     * The last line that changes a field of a process in the last round of the schedule; of an array or a collection, each
+     * such line. A line of another method is followed by the line of {@code update} that called it. Empty if the classes
+     * cannot be copied, have no line numbers, or if the copy computes another value.
      *
      * @param field its index among the state fields
      */
-    public static <P extends RoundProcess<?, ?>> Optional<StackTraceElement> find(
+    public static <P extends RoundProcess<?, ?>> List<StackTraceElement> find(
             Protocol<P> original, Schedule schedule, Pid process, int field) {
         try {
             P expected = schedule.execute(original).now().at(process);
             FieldWatch watch = watched(original, schedule, process, field);
             String value = StateFields.show(original.fields().values(expected)[field]);
-            return Optional.ofNullable(watch.line).filter(any -> value.equals(StateFields.show(watch.value)));
+            return value.equals(StateFields.show(watch.value)) ? List.copyOf(watch.lines) : List.of();
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
-            return Optional.empty();
+            return List.of();
         }
     }
 
@@ -72,11 +78,11 @@ public final class AssignmentLocator {
         return watch;
     }
 
-    /** Remembers after which line a value last changed. */
+    /** Remembers the lines that have made a value. */
     private static final class FieldWatch implements Consumer<StackTraceElement> {
         private final Supplier<@Nullable Object> field;
         private @Nullable Object value;
-        private @Nullable StackTraceElement line;
+        private final Set<StackTraceElement> lines = new LinkedHashSet<>();
 
         /** To copy or compare a value runs the author's code, which has probes too. */
         private boolean isLooking;
@@ -94,10 +100,31 @@ public final class AssignmentLocator {
             isLooking = true;
             Object now = field.get();
             if (Content.differ(value, now)) {
+                if (!hasParts(now)) {
+                    lines.clear();
+                }
                 value = now;
-                line = executed;
+                lines.add(executed);
+                if (!executed.getMethodName().matches("update|lambda\\$update\\$.*")) {
+                    lineOfUpdate().ifPresent(lines::add);
+                }
             }
             isLooking = false;
+        }
+
+        /** Whether a later line can change the value without undoing what an earlier one did. */
+        private static boolean hasParts(@Nullable Object value) {
+            return value instanceof Collection<?>
+                    || value instanceof Map<?, ?>
+                    || (value != null && value.getClass().isArray());
+        }
+
+        private static Optional<StackTraceElement> lineOfUpdate() {
+            return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                    .walk(frames -> frames.filter(frame -> frame.getMethodName().equals("update")
+                                    && Round.class.isAssignableFrom(frame.getDeclaringClass()))
+                            .map(StackWalker.StackFrame::toStackTraceElement)
+                            .findFirst());
         }
     }
 
