@@ -162,6 +162,13 @@ public final class ClaimAccounting {
                 .isPresent();
     }
 
+    /** Whether the claim is made only of results that processes compute themselves, and not of told ones. */
+    public static boolean isOnlyOfComputedResults(Report report, ClaimReport claim) {
+        return ReportDetails.of(report)
+                .filter(known -> known.ofComputedResults().contains(claim.name()))
+                .isPresent();
+    }
+
     /** Whether inference has found the claim, now or for a lemma file. Such a claim has no source file. */
     public static boolean isInferred(ClaimReport claim) {
         return claim.where().file().equals("inferred");

@@ -1,5 +1,6 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.TellingStatement;
 import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.RecordAttachment;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * @param rounds by claim, the rounds that it is limited to
  * @param ofConsensus the claims that come from {@code Consensus}
  * @param lemmasOfConsensus those of them that only serve the proof
+ * @param ofComputedResults the claims that the author has excepted from told results
  * @param nothingClaimed what to tell an author who claims nothing
  */
 @NullMarked
@@ -29,6 +31,7 @@ record ReportDetails(
         Map<String, String> rounds,
         Set<String> ofConsensus,
         Set<String> lemmasOfConsensus,
+        Set<String> ofComputedResults,
         String nothingClaimed,
         Optional<InferenceSummary> inferred,
         List<LivenessRequirements> liveness) {
@@ -49,6 +52,10 @@ record ReportDetails(
                 rounds,
                 ConsensusClaims.all(protocol.spec()),
                 ConsensusClaims.lemmas(protocol.spec()),
+                Set.copyOf(protocol.spec()
+                        .telling()
+                        .map(TellingStatement::excepted)
+                        .orElse(List.of())),
                 nothingClaimed,
                 inferred,
                 List.copyOf(liveness));

@@ -55,7 +55,11 @@ public final class ClosingSentence {
         List<ClaimReport> terminations =
                 told.stream().filter(ClaimList::isTermination).toList();
         return Optional.of(PROVED + report.protocol() + " " + scope(told) + ": "
-                + Stream.concat(Stream.of(safety), terminations.stream().map(ClosingSentence::termination))
+                + Stream.of(
+                                Stream.of(safety),
+                                terminations.stream().map(ClosingSentence::termination),
+                                Stream.of(exceptions(report, told)))
+                        .flatMap(parts -> parts)
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("; ")));
     }
@@ -88,6 +92,14 @@ public final class ClosingSentence {
         }
         int others = claims.size() - named.size();
         return String.join(", ", names) + (others == 0 ? "" : " and " + Columns.count(others, "more claim"));
+    }
+
+    private static String exceptions(Report report, List<ClaimReport> claims) {
+        List<String> names = claims.stream()
+                .filter(claim -> ClaimAccounting.isOnlyOfComputedResults(report, claim))
+                .map(ClosingSentence::name)
+                .toList();
+        return names.isEmpty() ? "" : "told results need not satisfy " + String.join(", ", names);
     }
 
     private static String termination(ClaimReport claim) {

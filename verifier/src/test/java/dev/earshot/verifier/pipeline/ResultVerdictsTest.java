@@ -22,6 +22,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.report.ClosingSentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -264,6 +265,9 @@ class ResultVerdictsTest {
         assertThat(notes(excepted))
                 .containsExactly("\"" + LIMIT
                         + "\" is claimed only of results that processes compute themselves, and not of told ones");
+        assertThat(ClosingSentence.of(excepted).orElseThrow())
+                .endsWith("; told results need not satisfy \"" + LIMIT + '"');
+        assertThat(ClosingSentence.of(forbidden).orElseThrow()).doesNotContain("told results");
     }
 
     private static Protocol<Budget> budget(Specification<Budget> claim) {
