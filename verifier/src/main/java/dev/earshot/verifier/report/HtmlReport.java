@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.account.ClaimStatus;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -54,10 +55,19 @@ final class HtmlReport {
         if (all == 1 && ClaimAccounting.claimsNothing(reports.all().get(0))) {
             return name + " claims nothing";
         }
-        if (all == 1) {
-            return good == 1 ? name + " holds" : name + " does not hold as claimed";
+        boolean isSelection = reports.all().stream()
+                .anyMatch(report -> !ClaimAccounting.of(report)
+                        .entries(ClaimStatus.DESELECTED)
+                        .isEmpty());
+        if (all > 1) {
+            return (good == all ? "All " + all : good + " of " + all) + " protocols hold"
+                    + (isSelection ? " in the selected claims" : "");
         }
-        return good == all ? "All " + all + " protocols hold" : good + " of " + all + " protocols hold";
+        if (good == 1) {
+            return isSelection ? "The selected claims of " + name + " hold" : name + " holds";
+        }
+        boolean isRefuted = Reports.count(reports.all().get(0).claims(), VerdictKind.REFUTED) > 0;
+        return name + (isRefuted ? " does not hold as claimed" : " is not proved");
     }
 
     private void summary() {

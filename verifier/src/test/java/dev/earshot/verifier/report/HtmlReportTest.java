@@ -84,6 +84,13 @@ class HtmlReportTest {
     }
 
     @Test
+    void it_does_not_call_false_what_is_only_not_proved() {
+        assertThat(Reports.of(List.of(Samples.refuted(Samples.disagreement()))).render(Format.HTML))
+                .contains("does not hold as claimed</h1>");
+        assertThat(Reports.of(List.of(Samples.refused())).render(Format.HTML)).contains("RootRule is not proved</h1>");
+    }
+
+    @Test
     void many_processes_are_shown_by_their_sets_alone() {
         Report crowd = Samples.reached(Samples.crowd(10));
 
