@@ -73,7 +73,10 @@ public record Screen(boolean isColoured, int columns) {
     }
 
     private static boolean isRow(String line) {
-        return WideTable.isRow(line) && !UNBROKEN.matcher(line).find();
+        // a verdict must stay beside its premises
+        return WideTable.isRow(line)
+                && !UNBROKEN.matcher(line).find()
+                && !line.stripLeading().startsWith("PROVED ");
     }
 
     private List<String> broken(String line) {

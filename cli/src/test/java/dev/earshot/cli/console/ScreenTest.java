@@ -63,6 +63,21 @@ class ScreenTest {
     }
 
     @Test
+    void a_proof_is_not_parted_from_its_premises() {
+        String claims = """
+            PROVED for all n  property  agreement  Vote.java:10  2 obligations  if no-split
+            PROVED for all n  property  validity   Vote.java:11  2 obligations  if majority
+            """;
+
+        assertThat(new Screen(false, 70).laidOut(claims)).isEqualTo("""
+            PROVED for all n  property  agreement  Vote.java:10  2 obligations  if
+                no-split
+            PROVED for all n  property  validity   Vote.java:11  2 obligations  if
+                majority
+            """);
+    }
+
+    @Test
     void a_table_that_fits_stays_as_it_is() {
         assertThat(new Screen(false, 65).laidOut(STUDY)).isEqualTo(STUDY);
     }
