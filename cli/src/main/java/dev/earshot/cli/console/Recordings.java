@@ -19,11 +19,18 @@ import java.util.stream.Stream;
 
 /** The files that runs are kept in. */
 public final class Recordings {
+    /** So much of a claim's name goes into that of a file, which most systems limit to 255 bytes. */
+    private static final int LONGEST_CLAIM = 150;
+
     private Recordings() {}
 
     /** The default file name for a run that breaks a claim. It names the command, since each finds a run of its own. */
     public static String fileName(String command, String protocol, String claim) {
-        return command + "-" + protocol + "-" + claim.replaceAll("[^A-Za-z0-9]+", "-") + ".itf.json";
+        String name = claim.replaceAll("[^A-Za-z0-9]+", "-");
+        if (name.length() > LONGEST_CLAIM) {
+            name = name.substring(0, LONGEST_CLAIM) + "-" + Integer.toHexString(claim.hashCode());
+        }
+        return command + "-" + protocol + "-" + name + ".itf.json";
     }
 
     /**
