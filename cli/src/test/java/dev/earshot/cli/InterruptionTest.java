@@ -84,7 +84,7 @@ class InterruptionTest {
     @Test
     void a_verification_ends_with_the_process_and_tells_which_obligations_were_decided() throws Exception {
         assertThat(interruptedSaying(
-                        "interrupted; of LastVoting [0-9]+ obligations? had been decided, and no claim\n",
+                        "interrupted: LastVoting has no verdict; [0-9]+ obligations? decided\n",
                         "verify",
                         "LastVoting",
                         "--no-cache"))

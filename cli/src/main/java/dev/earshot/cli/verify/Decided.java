@@ -186,9 +186,9 @@ public final class Decided implements AutoCloseable {
     synchronized void tell() {
         isInterrupted = true;
         console.err()
-                .print("interrupted; of " + protocol + " " + Words.count(lines.size(), "obligation")
-                        + " had been decided, and "
-                        + (inferred.claims() == 0 ? "no claim" : Words.count(inferred.claims(), "claim") + " closed")
+                .print("interrupted: " + protocol + " has no verdict; " + Words.count(lines.size(), "obligation")
+                        + " decided"
+                        + (inferred.claims() == 0 ? "" : ", " + Words.count(inferred.claims(), "claim") + " closed")
                         + "\n" + openObligations());
         console.err().flush();
         if (isRunPrinted) {

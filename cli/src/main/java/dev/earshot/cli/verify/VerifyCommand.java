@@ -289,7 +289,12 @@ public final class VerifyCommand implements Command {
                 reports.add(report);
                 tell(console, protocol, report, runs, summary);
             };
-            Consumer<Report> onInterrupt = add.andThen(any -> print(console, runs, reports));
+            Consumer<Report> onInterrupt = add.andThen(any -> {
+                protocols
+                        .subList(reports.size(), protocols.size())
+                        .forEach(later -> console.err().println("interrupted: " + later.name() + " was not verified"));
+                print(console, runs, reports);
+            });
             add.accept(
                     seeds == null
                             ? verified(
@@ -424,7 +429,10 @@ public final class VerifyCommand implements Command {
                         }
                     },
                     () -> verifier.verify(protocol, Set.copyOf(claims)));
-            if (!lemmas.saves && report.exitCode() == 0 && !report.inferred().isEmpty()) {
+            if (!lemmas.saves
+                    && claims.isEmpty()
+                    && report.exitCode() == 0
+                    && !report.inferred().isEmpty()) {
                 told.suggestSaving();
             }
             return report;
