@@ -12,6 +12,7 @@ import dev.earshot.verifier.report.ReportStyle;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.report.TerminalReport;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -53,7 +54,7 @@ final class SummaryPrinter {
     static String closing(List<Report> reports, boolean isQuick) {
         StringBuilder text = new StringBuilder();
         List<Report> failed = new ArrayList<>();
-        for (Report report : reports) {
+        for (Report report : withDistinctNames(reports)) {
             ClosingSentence.of(report)
                     .ifPresent(sentence -> text.append(sentence).append('\n'));
             if (isQuick && report.exitCode() == Exit.UNDECIDED.code()) {
@@ -65,5 +66,30 @@ final class SummaryPrinter {
         }
         return text + (failed.isEmpty() ? "" : Reports.of(failed).failures())
                 + Reports.of(reports).result() + "\n";
+    }
+
+    /** Where two classes have one simple name, their reports get the full ones. */
+    private static List<Report> withDistinctNames(List<Report> reports) {
+        List<String> names = reports.stream().map(Report::protocol).toList();
+        return reports.stream()
+                .map(report -> Collections.frequency(names, report.protocol()) == 1 ? report : withFullName(report))
+                .toList();
+    }
+
+    private static Report withFullName(Report report) {
+        return new Report(
+                report.className(),
+                report.className(),
+                report.rounds(),
+                report.relations(),
+                report.refusals(),
+                report.claims(),
+                report.notes(),
+                report.validation(),
+                report.explored(),
+                report.stoppedByClock(),
+                report.environment(),
+                report.secondOpinion(),
+                report.time());
     }
 }

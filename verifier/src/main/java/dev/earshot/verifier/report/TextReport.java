@@ -119,7 +119,12 @@ final class TextReport {
                     + contradicted.get().obligation() + "\"";
         }
         if (!report.refusals().isEmpty()) {
-            return report.protocol() + " cannot be read: "
+            String refuted = report.claims().stream()
+                    .filter(claim -> claim.verdict() instanceof Verdict.Refuted)
+                    .map(claim -> "." + claim.name() + " is REFUTED, and its code")
+                    .findFirst()
+                    .orElse("");
+            return report.protocol() + refuted + " cannot be read: "
                     + refused(report.refusals().get(0)).lines().findFirst().orElse("");
         }
         if (ClaimAccounting.of(report).outcome() == OverallOutcome.NOTHING_CLAIMED) {
