@@ -152,7 +152,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         header.addAll(List.of("runs", "decided"));
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
-        header.addAll(List.of("rounds", "messages", "algorithm + signals + notices", "decisions/s"));
+        header.addAll(List.of("median rounds", "median messages", "algorithm + signals + notices", "decisions/s"));
         boolean someFellBack = summary.origins().fellBack() > 0;
         if (someFellBack) {
             header.add("fell back");
