@@ -15,10 +15,12 @@ import dev.earshot.specs.itf.MalformedFileException;
 import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -120,24 +122,35 @@ public final class Shell {
         CommandLine where = e.getCommandLine();
         String help = where.getCommandSpec().qualifiedName() + " --help";
         if (e instanceof UnmatchedArgumentException unmatched) {
-            String argument = unmatched.getUnmatched().get(0);
-            if (where.getSubcommands().isEmpty() || argument.startsWith("-")) {
-                List<String> options = where.getCommandSpec().options().stream()
-                        .map(option -> option.longestName())
-                        .toList();
-                return argument.startsWith("-")
-                        ? "unknown option " + argument + Nearest.question(argument, options, "see " + help)
-                        : "unexpected argument '" + argument + "'; see " + help;
-            }
-            return "unknown command '" + argument + "'"
-                    + Nearest.question(
-                            argument,
-                            where.getSubcommands().keySet(),
-                            "the commands are "
-                                    + String.join(", ", where.getSubcommands().keySet()));
+            return unexpected(unmatched.getUnmatched().get(0), where, help);
+        }
+        // a misspelt option is the usual reason why a required one is missing
+        Optional<String> misspelt = where.getUnmatchedArguments().stream()
+                .filter(argument -> e instanceof MissingParameterException && argument.startsWith("-"))
+                .findFirst();
+        if (misspelt.isPresent()) {
+            return unexpected(misspelt.get(), where, help);
         }
         String message = e.getMessage();
         return Character.toLowerCase(message.charAt(0)) + message.substring(1) + "; see " + help;
+    }
+
+    private static String unexpected(String argument, CommandLine where, String help) {
+        if (argument.startsWith("-")) {
+            List<String> options = where.getCommandSpec().options().stream()
+                    .map(option -> option.longestName())
+                    .toList();
+            String meant = options.contains("-" + argument) ? "-" + argument : argument;
+            return "unknown option " + argument + Nearest.question(meant, options, "see " + help);
+        }
+        Set<String> commands = where.getSubcommands().keySet();
+        boolean takesArguments = !where.getCommandSpec().positionalParameters().isEmpty();
+        if (commands.isEmpty()
+                || (takesArguments && Nearest.question(argument, commands).isEmpty())) {
+            return "unexpected argument '" + argument + "'; see " + help;
+        }
+        return "unknown command '" + argument + "'"
+                + Nearest.question(argument, commands, "the commands are " + String.join(", ", commands));
     }
 
     private static int broken(PrintStream err, Throwable e, String... args) {

@@ -165,6 +165,18 @@ class BadInputTest {
                 "--round",
                 "5");
         refused("unknown option --xyz; see earshot --help", "--xyz");
+        refused("unknown option -n; did you mean --n? See earshot simulate --help", "simulate", "Paxos", "-n", "3");
+        refused(
+                "unexpected argument '0.1'; see earshot experiment --help",
+                "experiment",
+                "a.yaml",
+                "--set",
+                "loss",
+                "0.1");
+        refused(
+                "'Vote.java' is a source file; compile it, give the name of its class, and add the folder of the classes to --classpath",
+                "verify",
+                "Vote.java");
         refused("unexpected argument 'more'; see earshot list --help", "list", "more");
         refused("missing required option: '--n=N'; see earshot sample --help", "sample", "LastVoting");
         refused("missing required parameter: 'PROTOCOL'; see earshot sample --help", "sample", "--n", "3");

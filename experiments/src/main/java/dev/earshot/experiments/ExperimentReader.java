@@ -245,7 +245,8 @@ final class ExperimentReader {
     }
 
     private static String unknownKey(String key) {
-        String question = Nearest.question(key, known());
+        // the commands and the tables call them runs
+        String question = Nearest.question(key.equals("runs") ? "repetitions" : key, known());
         return "unknown key '" + key + "'"
                 + (question.isEmpty() ? "; the keys are " + String.join(", ", known()) : question);
     }

@@ -55,6 +55,11 @@ public final class Protocols {
      * @throws InputException if there is none, or several on the path
      */
     public static Class<?> find(String name, ClassPath path) {
+        if (name.endsWith(".java") && path.find(name).isEmpty()) {
+            throw new InputException(
+                    "'" + name
+                            + "' is a source file; compile it, give the name of its class, and add the folder of the classes to --classpath");
+        }
         return path.find(name)
                 .or(() -> bySimpleName(name, path))
                 .or(() -> Catalog.find(name)

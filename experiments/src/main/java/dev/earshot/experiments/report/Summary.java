@@ -241,7 +241,8 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
         }
         if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
-            notes.add("where latencies are missing, the warm-up took all instances; shorten it, or raise instances");
+            notes.add(
+                    "where latencies are missing, the run ended within its warm-up; shorten that, or raise instances or limit");
         }
         experiment.until().ifPresent(rule -> {
             long open = settings.stream()

@@ -51,8 +51,8 @@ public sealed interface Val {
         public Term count() {
             if (count == null) {
                 throw new Unreadable(
-                        "the size of a stored collection of values can only be compared with a constant up to 3;"
-                                + " do that, or count processes, as in a Set<Pid>",
+                        "the size of a stored set or map of values can only be compared with a constant up to 3;"
+                                + " count in a field of its own, or count processes, as in a Set<Pid>",
                         "size");
             }
             return count;
