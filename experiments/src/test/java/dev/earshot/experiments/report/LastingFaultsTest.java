@@ -140,7 +140,7 @@ class LastingFaultsTest {
                 "crash: random(every 15s, lasting 10s); load: rate(50/s)",
                 "pause: random(every 5s, lasting 50ms)",
                 "partition: random(every 1s, lasting 100ms)",
-                "change-at: uniform(0ms, 10s); later-loss: 0.2",
+                "change-at: uniform(0ms, 4s); later-loss: 0.2",
                 "loss: bursts(0.1, length 50)",
                 "loss: gilbert-elliott(to-bad 0.002, to-good 0.05, good 0, bad 0.8)",
                 "loss: 0.002",
