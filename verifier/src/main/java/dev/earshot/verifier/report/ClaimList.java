@@ -32,6 +32,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ClaimList {
+    /** Stands beside a premise of which the proof shows no more. */
+    static final String CAN_BE_MET = "can be met";
+
     /** What an author cares for most is first. */
     private static final List<String> KINDS =
             List.of("property", "step", "termination", "invariant", "lemma", "reachable");
@@ -150,12 +153,15 @@ final class ClaimList {
         return lines;
     }
 
-    /** A premise is not proved to hold, unless the rounds enforce it. */
     private String remark(ClaimReport claim) {
-        boolean canBeMet = isPremise(claim)
+        return isOnlySatisfiable(claim) ? CAN_BE_MET : ClaimAccounting.rounds(report, claim);
+    }
+
+    /** A premise is not proved to hold, unless the rounds enforce it. */
+    static boolean isOnlySatisfiable(ClaimReport claim) {
+        return isPremise(claim)
                 && claim.verdict() instanceof Verdict.Proved
                 && claim.scope().of(Premise.Kind.ENFORCED).isEmpty();
-        return canBeMet ? "can be met" : ClaimAccounting.rounds(report, claim);
     }
 
     private List<String> goodRounds(ClaimReport claim) {

@@ -91,7 +91,7 @@ final class TextReport {
                     claim.kind(),
                     claim.name(),
                     claim.where().toString(),
-                    limits(report, claim, String.join("; ", premises)));
+                    remark(claim, limits(report, claim, String.join("; ", premises))));
         }
         List<String> lines = new ArrayList<>(columns.lines());
         causes.groups().forEach(group -> lines.add(Explanation.line(group)));
@@ -99,6 +99,13 @@ final class TextReport {
             lines.add("[" + (i + 1) + "] " + footnotes.get(i));
         }
         return lines;
+    }
+
+    /** The last column of a claim's line. Without it, PROVED would say that an assumption holds. */
+    private static String remark(ClaimReport claim, String limits) {
+        return ClaimList.isOnlySatisfiable(claim)
+                ? ClaimList.CAN_BE_MET + (limits.isEmpty() ? "" : ", " + limits)
+                : limits;
     }
 
     /** A line for each protocol that fails, the worst first. */
@@ -312,7 +319,7 @@ final class TextReport {
                     claim.kind(),
                     claim.name(),
                     claim.where().toString(),
-                    limits(report, claim));
+                    remark(claim, limits(report, claim)));
             claim.obligations().forEach(obligation -> row(obligations, claim, obligation));
         }
         Iterator<String> claimLines = claims.lines().iterator();

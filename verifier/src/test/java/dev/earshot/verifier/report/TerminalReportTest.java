@@ -82,6 +82,25 @@ class TerminalReportTest {
     }
 
     @Test
+    void the_long_reports_say_too_that_an_assumption_can_only_be_met() {
+        Report report = Samples.report(
+                "Vote",
+                List.of(),
+                List.of(
+                        proved("no-split", "assumption"),
+                        proved("majority", "assumption", new Premise(Premise.Kind.ENFORCED, "most"))),
+                List.of());
+        Reports reports = Reports.of(List.of(report));
+
+        for (String text : List.of(TextReport.summary(reports), TextReport.render(reports))) {
+            assertThat(text.lines().filter(line -> line.endsWith("   can be met")))
+                    .singleElement()
+                    .asString()
+                    .contains("no-split");
+        }
+    }
+
+    @Test
     void a_heading_speaks_only_of_the_premises_that_can_be_met_under_it() {
         Report report = Samples.report(
                 "Vote",
