@@ -10,6 +10,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.DynamicTest;
  * <p>Where no verifier is given, one with the usual options is made. It
  * {@linkplain Verifier#inferring infers} missing invariants, unless the system property {@code earshot.noInfer} is
  * {@code true}. If the {@code enough} of a round can close it before it is good, a warning goes to {@code System.err};
- * it fails no test. So does the sentence that says what was proved.
+ * it fails no test. So do the sentence that says what was proved, and the notes on what the verdicts rest on.
  *
  * <p>That verifier first {@linkplain Verifier#withLemmas tries the lemmas} in the folder {@code earshot-lemmas}, or in the
  * one that {@code earshot.lemmas} names. It writes them only if {@code earshot.saveLemmas} is {@code true}. If
@@ -53,6 +54,9 @@ public final class Earshot {
     private static Report announced(Report report) {
         ClosingSentence.of(report).ifPresent(System.err::println);
         LivenessRequirements.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
+        ReportNotes.of(report.notes())
+                .forAuthors()
+                .forEach(note -> System.err.println("note: " + report.protocol() + ": " + note));
         return report;
     }
 

@@ -15,8 +15,11 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.report.Replays;
 import dev.earshot.verifier.report.Samples;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,6 +71,22 @@ class EarshotTest {
                 Expectation.refuted("agreement"));
     }
     // endregion
+
+    @Test
+    void a_test_prints_the_notes_on_what_its_verdicts_rest_on() {
+        Report report = Samples.report("Decree", List.of(), Samples.holding().claims(), List.of("n = 1 is excluded"));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream usual = System.err;
+
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            Earshot.verify(protocol -> report, Decree.class);
+        } finally {
+            System.setErr(usual);
+        }
+
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines()).contains("note: Decree: n = 1 is excluded");
+    }
 
     @Tag("medium")
     @Test

@@ -120,7 +120,7 @@ public final class Samples {
         return new ClaimReport(name, kind, at(line), verdict, holdsIf, List.of(obligations));
     }
 
-    static Report report(String protocol, List<Refusal> refusals, List<ClaimReport> claims, List<String> notes) {
+    public static Report report(String protocol, List<Refusal> refusals, List<ClaimReport> claims, List<String> notes) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("classes", "7da0b55c2f81".repeat(6).substring(0, 64));
         environment.put("earshot", "0.1.0");
