@@ -7,20 +7,18 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.inference.clauses.UnspokenFields;
 import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.lemmas.LemmaText;
-import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.LostProofs;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecision;
 import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.runs.RunSearches;
-import dev.earshot.verifier.session.ProofMemory;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -165,7 +163,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
         ObligationContext<P> stronger = stated.with(lemmas);
         ObligationDecisions decided = stronger.proofs(stronger.prover).decide(Set.of());
-        if (restoresLostProofs(decided)) {
+        if (new LostProofs(stated, decided).restoreFrom(before)) {
             decided = stronger.proofs(stronger.prover).decide(Set.of());
         }
         Set<String> wereProved = proved(before);
@@ -186,33 +184,6 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         return decided.areProved()
                 ? new SystemProofs<>(stronger, decided)
                 : new SystemProofs<>(stronger, decided, open, notes);
-    }
-
-    /**
-     * More hypotheses can distract the prover. So an obligation that has lost its proof is proved again without the lemmas,
-     * and the memory of proofs serves the one with them.
-     *
-     * @return whether the memory has gained a proof
-     */
-    private boolean restoresLostProofs(ObligationDecisions decided) {
-        Set<String> open = decided.failed(stated.options).keySet().stream()
-                .map(ProofObligation::name)
-                .collect(Collectors.toSet());
-        ProofMemory memory = stated.session.memory();
-        boolean hasGained = false;
-        for (ObligationDecision earlier : before.byObligation().values()) {
-            Optional<Sequent> lost = earlier.composed()
-                    .map(ComposedObligation::sequent)
-                    .or(earlier::shown)
-                    .filter(it ->
-                            earlier.isProved() && open.contains(earlier.report().name()))
-                    .filter(it -> memory.recalled(it).isEmpty());
-            if (lost.isPresent()) {
-                int least = stated.session.groups().least();
-                hasGained |= memory.atLength(stated.prover, lost.get(), least) instanceof Outcome.Proved;
-            }
-        }
-        return hasGained;
     }
 
     /** A step of a termination that is not proved again must not cost the proofs of safety. */

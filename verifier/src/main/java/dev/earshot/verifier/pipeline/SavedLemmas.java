@@ -6,6 +6,7 @@ import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.LostProofs;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
@@ -83,6 +84,9 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
             ObligationContext<P> stronger = stated.with(lemmas(steps));
             return stronger.trial()
                     .attempt(crossChecks, stronger::tellAll)
+                    .flatMap(decided -> new LostProofs(stated, decided).restoreAll()
+                            ? stronger.trial().attempt(() -> {}, stronger::tellAll)
+                            : Optional.of(decided))
                     .filter(ObligationDecisions::areProved)
                     .map(decided -> new SystemProofs<>(stronger, decided));
         });

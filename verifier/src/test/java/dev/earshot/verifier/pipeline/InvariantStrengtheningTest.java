@@ -22,12 +22,15 @@ import dev.earshot.verifier.store.ProtocolCodeDigests;
 import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The search is not trusted: lemmas that a faulty one might give prove nothing. */
 class InvariantStrengtheningTest {
@@ -131,12 +134,26 @@ class InvariantStrengtheningTest {
     /** Its termination is proved without lemmas, and the prover fails on it with those that agreement needs. */
     @Tag("heavy")
     @Test
-    void lemmas_cost_no_obligation_its_earlier_proof() {
-        Report report = new Verifier(Options.usual(), Progress.none(), Reader.create())
-                .inferring(true)
-                .verify(Protocol.of(() -> new ByzantineBenOr(1)));
+    void lemmas_cost_no_obligation_its_earlier_proof_whether_found_or_saved(@TempDir Path folder) {
+        AtomicInteger searches = new AtomicInteger();
+        Progress progress = new Progress() {
+            @Override
+            public void at(int done, int total, String task) {}
 
-        assertThat(report.exitCode()).isZero();
+            @Override
+            public void searched() {
+                searches.incrementAndGet();
+            }
+        };
+
+        for (boolean saves : List.of(true, false)) {
+            Report report = new Verifier(Options.usual(), progress, Reader.create())
+                    .withLemmas(folder, saves)
+                    .verify(Protocol.of(() -> new ByzantineBenOr(1)));
+
+            assertThat(report.exitCode()).isZero();
+            assertThat(searches).hasValue(1);
+        }
     }
 
     @Tag("medium")
