@@ -43,6 +43,8 @@ final class FiniteSolver {
 
     private static final String SKIPPED = "large integers were skipped";
 
+    private static final String TOO_LARGE = "the formulas are too large to write out";
+
     private final Z3 z3;
     /** Whether a structure that the first search finds will do, as nobody is shown it. */
     private final boolean takesAny;
@@ -157,12 +159,17 @@ final class FiniteSolver {
             Grounding grounding =
                     new Grounding(context, domains, flattening.pinned(), tried, isSymmetric, z3::isCancelled);
             Solver solver = isQuick ? context.mkSimpleSolver() : context.mkSolver();
-            for (int i = 0; i <= premises; i++) {
-                if (z3.isCancelled()) {
-                    return CANCELLED;
+            grounding.limitTo(units);
+            try {
+                for (int i = 0; i <= premises; i++) {
+                    if (z3.isCancelled()) {
+                        return CANCELLED;
+                    }
+                    Z3.add(solver, i < premises ? grounding.proposition(wanted.get(i)) : grounding.violation(goal));
+                    grounding.constraints().forEach(constraint -> Z3.add(solver, constraint));
                 }
-                Z3.add(solver, i < premises ? grounding.proposition(wanted.get(i)) : grounding.violation(goal));
-                grounding.constraints().forEach(constraint -> Z3.add(solver, constraint));
+            } catch (Grounding.TooLarge e) {
+                return new Searched(new SearchResult.GaveUp(TOO_LARGE, units), true);
             }
             Params params = context.mkParams();
             if (isQuick) {

@@ -60,6 +60,24 @@ final class Grounding {
         }
     }
 
+    /** Ends the writing out of formulas that take more gates than their search is allowed. */
+    static final class TooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private TooLarge() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Every search may make so many gates. A round of Paxos among four processes has a tenth of them. */
+    private static final long FREE_GATES = 50_000;
+
+    /** A search may make one more for so many of its units of effort. */
+    private static final long UNITS_PER_GATE = 100;
+
+    /** And so many for each instance, since {@link SearchDomains} limits those. */
+    private static final long GATES_PER_INSTANCE = 20;
+
     /** So many parts of a goal are searched for witnesses. A part that is shared counts each time. */
     private static final int MOST_OPENED = 5_000;
 
@@ -78,6 +96,8 @@ final class Grounding {
     private final List<BoolExpr> fixings = new ArrayList<>();
 
     private int opened;
+
+    private long mostExcess = Long.MAX_VALUE;
 
     /**
      * Denotations over the domains of the structure.
@@ -190,6 +210,31 @@ final class Grounding {
         return done.size();
     }
 
+    /** How many propositions were made. */
+    int gates() {
+        return logic.gates();
+    }
+
+    /**
+     * Limits what is written out from now on, for a search with so many units. The solver's effort does not count that work,
+     * and one entry of a map can take 100,000 gates if keys and values have wide ranges. Beyond the limit, the methods throw
+     * {@link TooLarge}.
+     */
+    void limitTo(long units) {
+        mostExcess = excess() + FREE_GATES + units / UNITS_PER_GATE;
+    }
+
+    /** The gates that the instances do not account for. */
+    private long excess() {
+        return logic.gates() - GATES_PER_INSTANCE * done.size();
+    }
+
+    private void requireWithinLimit() {
+        if (excess() > mostExcess) {
+            throw new TooLarge();
+        }
+    }
+
     /** All functions at all arguments that came up. */
     Map<Cell, Denotation> cells() {
         return cells;
@@ -211,6 +256,7 @@ final class Grounding {
         if (known == null) {
             known = term instanceof Apply apply ? application(apply) : binding((Bind) term);
             done.put(instance, known);
+            requireWithinLimit();
         }
         return known;
     }
@@ -350,6 +396,7 @@ final class Grounding {
             longer.add(entry.getKey());
             Denotation value = call(function, terms, longer);
             result = result == null ? value : ite(entry.getValue(), value, result);
+            requireWithinLimit();
         }
         return result;
     }

@@ -65,6 +65,9 @@ public final class IncrementalModelFinder implements AutoCloseable {
     /** More conflicts than a search has. */
     private static final int NEVER = 1_000_000;
 
+    /** Where integers have wide ranges, so many gates count as one instance. */
+    private static final int GATES_PER_INSTANCE = 10;
+
     private final Z3 z3;
     private final long units;
     private final Term size;
@@ -112,8 +115,12 @@ public final class IncrementalModelFinder implements AutoCloseable {
         if (translated == null) {
             translated = new Translated();
         }
+        Grounding grounding = translated.grounding;
+        int gates = grounding.gates();
         try {
             return translated.refute(formulas, goal, (long) (times * units));
+        } catch (Grounding.TooLarge e) {
+            return givenUp(formulas, 0, grounding.gates() - gates);
         } catch (ArithmeticException | Z3Exception e) {
             // a sum exceeds the solver's integers, or it was cancelled
             return givenUp(formulas, 0, 0);
@@ -162,6 +169,8 @@ public final class IncrementalModelFinder implements AutoCloseable {
         Answer refute(List<Term> formulas, Term goal, long allowed) {
             List<BoolExpr> assumed = new ArrayList<>();
             int before = grounding.instances();
+            int gates = grounding.gates();
+            grounding.limitTo(allowed);
             assumed.add(violations.computeIfAbsent(goal, it -> switchOf(grounding.violation(plain(it)))));
             formulas.forEach(each ->
                     assumed.add(switches.computeIfAbsent(each, it -> switchOf(grounding.proposition(plain(it))))));
@@ -171,7 +180,7 @@ public final class IncrementalModelFinder implements AutoCloseable {
             Check check = z3.check(context, solver, params, allowed, assumed.toArray(BoolExpr[]::new));
             long effort = Math.max(0, check.effort() - spent);
             spent += effort;
-            int instances = grounding.instances() - before;
+            int instances = Math.max(grounding.instances() - before, (grounding.gates() - gates) / GATES_PER_INSTANCE);
             return switch (check.verdict()) {
                 case UNKNOWN -> givenUp(formulas, effort, instances);
                 case SATISFIABLE -> new Answer(Optional.of(this::structure), Set.of(), effort, instances, false);

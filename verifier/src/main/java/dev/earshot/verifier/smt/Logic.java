@@ -37,6 +37,11 @@ final class Logic {
         return formula;
     }
 
+    /** How many formulas were made. */
+    int gates() {
+        return made.size();
+    }
+
     /** A new proposition. */
     BoolExpr proposition(String name) {
         return kept(context.mkBoolConst(name));

@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GroundingTest {
@@ -32,5 +33,37 @@ class GroundingTest {
         });
 
         assertThat(outcome).isEqualTo("ended");
+    }
+
+    /** That one entry of a map is small. A larger offset of its key widens the range of all integers. */
+    private static Sequent lookUp(int offset) {
+        Function key = Function.of("key", List.of(Sort.PID), Sort.INT, Role.STATE);
+        Function entry = Function.of("entry", List.of(Sort.PID, Sort.INT), Sort.INT, Role.STATE);
+        Term own = Terms.apply(entry, P, Terms.add(Terms.apply(key, P), Terms.integer(offset)));
+        return new Sequent(
+                "look-up", List.of(), new Labelled("none", Terms.forAll(P, Terms.lt(own, Terms.integer(1_000)))));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_search_gives_up_on_formulas_that_take_too_many_gates() {
+        FiniteSolver solver = new FiniteSolver(new Z3());
+
+        assertThat(solver.refute(lookUp(1), 3, 1_000_000)).isInstanceOf(SearchResult.Found.class);
+        assertThat(solver.refute(lookUp(39), 3, 1_000_000))
+                .isEqualTo(new SearchResult.GaveUp("the formulas are too large to write out", 1_000_000));
+    }
+
+    @Tag("medium")
+    @Test
+    void an_incremental_search_gives_up_too_and_tells_its_work() {
+        Labelled goal = lookUp(39).goal();
+        Sequent wide = new Sequent("vocabulary", List.of(goal), goal);
+        try (IncrementalModelFinder finder = new IncrementalModelFinder(new Z3(), 3, wide, 1_000_000)) {
+            IncrementalModelFinder.Answer answer = finder.refute(List.of(), goal.formula());
+
+            assertThat(answer.isGivenUp()).isTrue();
+            assertThat(answer.translated()).isBetween(50_000, 100_000);
+        }
     }
 }
