@@ -1,5 +1,7 @@
 package dev.earshot.verifier.inference.clauses;
 
+import static dev.earshot.verifier.inference.roles.CountingTerms.isConstant;
+
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -13,6 +15,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.ConditionalBranches;
 import dev.earshot.verifier.inference.groups.Thresholds;
+import dev.earshot.verifier.inference.roles.CountingTerms;
 import dev.earshot.verifier.inference.roles.ProcessNumberings;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.RoundRelation;
@@ -126,6 +129,10 @@ public final class PredicateMiner {
                             formula, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at))),
                     this::notice);
         }
+        system.rounds().stream()
+                .flatMap(round -> round.defined().stream())
+                .filter(operation -> !operation.isInRange())
+                .forEach(operation -> Rewriting.visit(operation.condition(), this::noticeLimit));
         numberings.addAll(ProcessNumberings.in(formulas));
         if (system.speaksOf(Vocabulary.ALIVE)) {
             Var process = Var.fresh("s", Sort.PID);
@@ -212,7 +219,7 @@ public final class PredicateMiner {
                             .noneMatch(it -> field.is(Tense.INITIAL.of(it)) || field.is(Tense.AFTER.of(it)))
                     && (function.role() != Role.PARAMETER || field.is(Vocabulary.PHASE))) {
                 ConditionalBranches.outcomes(apply.argument(1 - side)).stream()
-                        .filter(PredicateMiner::isConstant)
+                        .filter(CountingTerms::isConstant)
                         .forEach(it -> quantities.addAll(instances(it)));
             }
         }
@@ -225,6 +232,15 @@ public final class PredicateMiner {
                     threshold(Terms.not(shape), Rewriting.functions(apply));
                 }
             }
+        }
+    }
+
+    /** No code compares the owner of a ballot with n, but it must be below n for {@code Pid.of} to be defined. */
+    private void noticeLimit(Term part) {
+        if (part instanceof Apply test && isComparison(test) && test.argument(0).sort() == Sort.INT) {
+            test.arguments().stream()
+                    .filter(side -> !(side instanceof Literal) && isConstant(side) && isSmall(side))
+                    .forEach(quantities::add);
         }
     }
 
@@ -247,13 +263,6 @@ public final class PredicateMiner {
                     .filter(it -> it.sort() == Sort.INT)
                     .forEach(key -> usedAsKeys.addAll(Rewriting.functions(key)));
         }
-    }
-
-    static boolean isConstant(Term term) {
-        return term.free().isEmpty()
-                && Rewriting.functions(term).stream()
-                        .allMatch(it ->
-                                it.role() == Role.PARAMETER && it.parameters().isEmpty());
     }
 
     private void threshold(Term shape, Set<Function> read) {

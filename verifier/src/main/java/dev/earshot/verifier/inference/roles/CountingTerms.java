@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference.clauses;
+package dev.earshot.verifier.inference.roles;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.ConditionalBranches;
 import dev.earshot.verifier.inference.groups.Thresholds;
 import dev.earshot.verifier.transition.RoundRelation;
@@ -21,14 +22,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells the numbers that count processes from those that do not, such as ballots, so that only the first have thresholds. */
-final class CountingTerms {
+public final class CountingTerms {
     /** A sum of several conditionals is taken apart into at most so many cases. */
     private static final int MOST_CASES = 16;
+
+    private static final Var MEMBER = Var.fresh("r", Sort.PID);
 
     /** The fields and mailbox operations that may hold a count. */
     private final Set<Function> holders = new HashSet<>();
 
-    CountingTerms(RoundSystem system) {
+    public CountingTerms(RoundSystem system) {
         for (int known = -1; known < holders.size(); ) {
             known = holders.size();
             for (RoundRelation round : system.rounds()) {
@@ -40,6 +43,14 @@ final class CountingTerms {
                         .forEach(it -> holders.add(it.function()));
             }
         }
+    }
+
+    /** Whether the term reads nothing but n, the parameters and the phase. */
+    public static boolean isConstant(Term term) {
+        return term.free().isEmpty()
+                && Rewriting.functions(term).stream()
+                        .allMatch(it ->
+                                it.role() == Role.PARAMETER && it.parameters().isEmpty());
     }
 
     private boolean counts(Term number, Set<Term> seen) {
@@ -58,7 +69,7 @@ final class CountingTerms {
     }
 
     /** Whether a side of the comparison adds up the counts of different subgroups, as weighted votes do. */
-    static boolean isWeighted(Apply comparison) {
+    public static boolean isWeighted(Apply comparison) {
         return comparison.arguments().stream()
                 .anyMatch(side -> side.operands(Operator.ADD).stream()
                                 .map(it -> it instanceof Apply product && product.is(Operator.MUL)
@@ -79,9 +90,9 @@ final class CountingTerms {
                 .filter(it -> Rewriting.functions(it).stream()
                         .allMatch(read -> read.equals(Function.POSITION)
                                 || (read.role() == Role.PARAMETER && !read.equals(Vocabulary.PHASE))))
-                .map(it -> Rewriting.substitute(it, count.variable(), CandidateClause.R))
+                .map(it -> Rewriting.substitute(it, count.variable(), MEMBER))
                 .toList();
-        return tests.isEmpty() ? Thresholds.COUNT : Thresholds.countWhere(CandidateClause.R, Terms.and(tests));
+        return tests.isEmpty() ? Thresholds.COUNT : Thresholds.countWhere(MEMBER, Terms.and(tests));
     }
 
     /**
@@ -90,8 +101,8 @@ final class CountingTerms {
      *
      * @param isWeighted whether each count keeps its subgroup
      */
-    List<Term> cases(Term side, boolean isWeighted) {
-        if (PredicateMiner.isConstant(side) && !Rewriting.functions(side).contains(Vocabulary.PHASE)) {
+    public List<Term> cases(Term side, boolean isWeighted) {
+        if (isConstant(side) && !Rewriting.functions(side).contains(Vocabulary.PHASE)) {
             return List.of(side);
         }
         if (isCount(side)) {
