@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -74,6 +75,30 @@ public final class CandidateClause {
         return Terms.or(Arrays.stream(literals)
                 .mapToObj(it -> grammar.literals.get(it).term())
                 .toList());
+    }
+
+    /** The clause with one more literal. */
+    CandidateClause or(int literal) {
+        return new CandidateClause(
+                IntStream.concat(Arrays.stream(literals), IntStream.of(literal)).toArray(), List.of(counts));
+    }
+
+    /** The clause with one more count, which comes first. */
+    CandidateClause or(Count count) {
+        return new CandidateClause(
+                literals, Stream.concat(Stream.of(count), Arrays.stream(counts)).toList());
+    }
+
+    /** Its count, if it has one only, and that is a quorum with room for an alternative. */
+    Optional<Count.Quorum> soleQuorum() {
+        return counts.length == 1 && counts[0] instanceof Count.Quorum quorum && quorum.either() == Count.Quorum.NONE
+                ? Optional.of(quorum)
+                : Optional.empty();
+    }
+
+    /** The clause with this count in place of its own. */
+    CandidateClause counting(Count count) {
+        return new CandidateClause(literals, List.of(count));
     }
 
     public boolean counts() {

@@ -74,6 +74,11 @@ sealed interface Count {
             return view.reaches(threshold, (either < 0 ? 0 : masks[either]) | (masks[first] & masks[second])) ? -1 : 0;
         }
 
+        /** The count with this literal as its alternative. */
+        Quorum or(int literal) {
+            return new Quorum(threshold, literal, first, second);
+        }
+
         boolean isSimple() {
             return either < 0 && first == second;
         }

@@ -37,6 +37,10 @@ final class CounterexampleCover {
     private final List<List<LiteralValuation>> states = new ArrayList<>();
     private final Map<CandidateLemma, Candidate> candidates = new LinkedHashMap<>();
 
+    int counterexamples() {
+        return states.size();
+    }
+
     int candidates() {
         return candidates.size();
     }

@@ -3,6 +3,7 @@ package dev.earshot.verifier.inference.search;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
+import dev.earshot.verifier.inference.clauses.ClauseExceptions;
 import dev.earshot.verifier.inference.clauses.ClauseGrammar;
 import dev.earshot.verifier.inference.clauses.ConjectureGenerator;
 import dev.earshot.verifier.inference.clauses.LiteralValuation;
@@ -35,6 +36,7 @@ final class LemmaPool {
     private final Map<Integer, List<CandidateLemma>> conjectures = new HashMap<>();
     private final Map<List<Object>, List<CandidateLemma>> implications = new HashMap<>();
     private final Map<Integer, List<CandidateClause>> untestedConjectures = new HashMap<>();
+    private final Map<List<Object>, ClauseExceptions> exceptions = new HashMap<>();
     private final Set<CandidateLemma> conjectured = new HashSet<>();
     /** Which of the arbitrary states a lemma excludes. */
     private final Map<CandidateLemma, BitSet> excluded = new HashMap<>();
@@ -172,6 +174,26 @@ final class LemmaPool {
         List<CandidateLemma> tested = conjectures.computeIfAbsent(point, any -> new ArrayList<>());
         tested.addAll(plausible(excluding.getOrDefault(true, List.of()), point));
         return tested.stream().filter(it -> it.excludes(state)).toList();
+    }
+
+    /**
+     * The conjectures with a count that are true only with an exception, and then still exclude the state. The search finds
+     * the weaker forms of other conjectures by itself.
+     *
+     * @param symbols of which an exception may speak
+     */
+    List<CandidateLemma> exceptionsAgainst(List<LiteralValuation> state, int point, Set<Function> symbols) {
+        List<CandidateClause> all = conjectures(point);
+        budget.spend(all.size() / 4);
+        BitSet literals = grammar.relatedOver(symbols);
+        ClauseExceptions mending = exceptions.computeIfAbsent(
+                List.of(point, literals),
+                any -> new ClauseExceptions(grammar, examples.at(point), literals, budget::spend));
+        return all.stream()
+                .filter(it -> it.counts() && it.excludes(state))
+                .flatMap(it -> mending.against(state, it).stream())
+                .map(this::lemma)
+                .toList();
     }
 
     private List<CandidateClause> conjectures(int point) {

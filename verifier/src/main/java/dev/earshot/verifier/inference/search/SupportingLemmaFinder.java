@@ -35,6 +35,12 @@ final class SupportingLemmaFinder {
     /** Of so many counterexamples that known clauses exclude, one is searched for further clauses. */
     private static final int SEARCHED = 3;
 
+    /** A goal with fewer counterexamples is likely to follow from conjectures as they are. */
+    private static final int BEFORE_EXCEPTIONS = 12;
+
+    /** Of its cost; a conjecture has half, and any other clause the whole. */
+    private static final double PRICE_WITH_EXCEPTION = 0.6;
+
     private static final int LARGE_POOL = 600;
 
     private final ClauseGrammar grammar;
@@ -277,8 +283,16 @@ final class SupportingLemmaFinder {
 
         /** The longer a goal resists, the longer are the clauses that are looked at. */
         private boolean separate(List<LiteralValuation> start) {
-            List<CandidateLemma> conjectures = pool.conjecturesAgainst(start, point);
+            List<CandidateLemma> conjectures = new ArrayList<>(pool.conjecturesAgainst(start, point));
             conjectures.forEach(this::prefer);
+            if (goal.cover.counterexamples() >= BEFORE_EXCEPTIONS
+                    && conjectures.stream().noneMatch(it -> it.clause().counts() && isWelcome(it))) {
+                List<CandidateLemma> mended = pool.exceptionsAgainst(start, point, cone).stream()
+                        .filter(it -> it.speaksOnlyOf(cone) && isWelcome(it))
+                        .toList();
+                mended.forEach(it -> goal.cover.offer(it, PRICE_WITH_EXCEPTION * it.cost, pool.strength(it)));
+                conjectures.addAll(mended);
+            }
             List<CandidateClause> excluding = goal.cover.add(start);
             // the samples have few keys, so many false clauses about keys pass them
             boolean isEnough =

@@ -10,8 +10,10 @@ import dev.earshot.verifier.family.CompiledFamily;
 import dev.earshot.verifier.family.Quorums;
 import dev.earshot.verifier.family.Variant;
 import dev.earshot.verifier.family.VariantShape;
+import dev.earshot.verifier.inference.drafts.DroppedVote;
 import dev.earshot.verifier.inference.drafts.ElectedValue;
 import dev.earshot.verifier.inference.drafts.KeptProposal;
+import dev.earshot.verifier.inference.drafts.KnownOwner;
 import dev.earshot.verifier.inference.drafts.OwnersCommand;
 import dev.earshot.verifier.inference.drafts.WeightedVotes;
 import dev.earshot.verifier.inference.search.InvariantSearch.InferenceResult;
@@ -65,6 +67,21 @@ class QuorumFormsTest {
         assertThat(lemmas(Protocol.of(WeightedVotes.class, Map.of("f", 1))))
                 .anyMatch(it -> it.contains("count(r -> r.position < p.f and r.ts > p.ts)"));
         assertUnproved(Protocol.of(WeightedVotes.OneVoteShort.class, Map.of("f", 1)));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_number_that_names_a_process_is_below_n() {
+        assertThat(lemmas(Protocol.of(KnownOwner::new, KnownOwner::claims))).contains("owner < n");
+        assertUnproved(Protocol.of(KnownOwner.OffByOne::new, KnownOwner::claims));
+    }
+
+    @Tag("heavy")
+    @Test
+    void who_has_decided_and_dropped_its_vote_counts_for_the_lock() {
+        assertThat(lemmas(Protocol.of(DroppedVote::new, DroppedVote::claims)))
+                .anyMatch(it -> it.matches(".*more than n/2 have .* or ballot > p.ballot"));
+        assertUnproved(Protocol.of(DroppedVote.Silent::new, DroppedVote::claims));
     }
 
     @Tag("heavy")
