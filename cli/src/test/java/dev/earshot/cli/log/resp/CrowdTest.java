@@ -81,12 +81,13 @@ class CrowdTest {
     @Test
     @Tag("heavy")
     void a_large_request_overtakes_frozen_clients_that_exceed_the_budget_many_times() throws IOException {
+        // the least budget in which the shares of 256 connections make a quarter, as they do in a deployment
         RespServer small = served.own(
-                new RespServer(served.service(1), RespTestCluster.OPEN, new RespServer.Budget(256, 2 << 20)));
-        String request = RawRespClient.request(List.of("SET", "page", "x".repeat(60_000)));
+                new RespServer(served.service(1), RespTestCluster.OPEN, new RespServer.Budget(256, 4 << 20)));
+        String request = RawRespClient.request(List.of("SET", "page", "x".repeat(120_000)));
         List<RawRespClient> frozen = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            frozen.add(served.connect(small).send(request.substring(0, 59_000)));
+            frozen.add(served.connect(small).send(request.substring(0, 118_000)));
         }
 
         assertThat(served.connect(small).send(request).reply()).isEqualTo("+OK");
