@@ -65,7 +65,7 @@ public record SmallestGroups(List<Integer> allowed) {
     /** Whether a structure of one of these groups satisfies the premises. */
     boolean witnessed(Prover prover, List<Labelled> premises) {
         for (int n : allowed) {
-            if (n <= SEARCHED && found(prover, premises, n)) {
+            if (n <= SEARCHED && prover.hasWitness(premises, n)) {
                 return true;
             }
         }
@@ -73,12 +73,8 @@ public record SmallestGroups(List<Integer> allowed) {
             return false;
         }
         int larger = Math.max(least(), SEARCHED + 1);
-        return found(prover, hearing(premises, Literal.TRUE), larger)
-                || found(prover, hearing(premises, Literal.FALSE), larger);
-    }
-
-    private static boolean found(Prover prover, List<Labelled> premises, int n) {
-        return prover.satisfiable("premises", premises, n) instanceof SearchResult.Found;
+        return prover.hasWitness(hearing(premises, Literal.TRUE), larger)
+                || prover.hasWitness(hearing(premises, Literal.FALSE), larger);
     }
 
     private static List<Labelled> hearing(List<Labelled> premises, Term heard) {

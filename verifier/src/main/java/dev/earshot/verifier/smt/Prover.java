@@ -378,6 +378,20 @@ public final class Prover {
     }
 
     /**
+     * Whether a structure of n processes was found in which the hypotheses hold. Nobody is shown it, so the cheapest search
+     * will do.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasWitness(List<Labelled> hypotheses, int n) {
+        Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
+        return finite.takingAnyStructure()
+                        .refuteLikelyValid(never, n, settings.finite().perCheck())
+                instanceof SearchResult.Found;
+    }
+
+    /**
      * About how many terms with nested keys {@link #satisfiable} writes out for these formulas: each once for all values of its variables.
      *
      * @hidden
