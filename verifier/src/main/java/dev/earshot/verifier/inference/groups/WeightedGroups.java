@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 
 /**
  * Chooses the weights with which three processes show what fractions of n allow only in large groups. A lemma that says
- * too much fails where a quorum lacks a process, or misses another threshold. One that says too little fails where two
+ * too much fails where a quorum lacks a process or misses another threshold, or where two quorums have different most
+ * frequent values. One that says too little fails where two
  * quorums are disjoint, or where one is outvoted in another. Each {@link Trait} that the usual groups lack gets a group.
  *
  * <p>For example, quorums of more than 3n/4 and n/2 have the weights 1, 2 and 2.
@@ -36,7 +37,8 @@ public final class WeightedGroups {
         LACKS_A_PROCESS,
         MISSES_THE_OTHER_THRESHOLD,
         IS_DISJOINT,
-        IS_OUTVOTED
+        IS_OUTVOTED,
+        HAS_ANOTHER_PLURALITY
     }
 
     private final List<Term> fractions;
@@ -145,6 +147,8 @@ public final class WeightedGroups {
                         case MISSES_THE_OTHER_THRESHOLD -> weight[set] < other;
                         case IS_DISJOINT -> outside >= other;
                         case IS_OUTVOTED -> isOutvoted(set, other, weight);
+                        case HAS_ANOTHER_PLURALITY ->
+                            pair / least.length == pair % least.length && hasAnotherPlurality(set, other, weight);
                     };
                     if (has) {
                         traits.set(pair * Trait.values().length + trait.ordinal());
@@ -153,6 +157,12 @@ public final class WeightedGroups {
             }
         }
         return traits;
+    }
+
+    /** Whether some processes have more than half of this mailbox, and are outvoted in another that reaches the count. */
+    private static boolean hasAnotherPlurality(int heard, int least, int[] weight) {
+        return IntStream.range(0, weight.length)
+                .anyMatch(set -> weight[heard & set] > weight[heard & ~set] && isOutvoted(set, least, weight));
     }
 
     /** Whether the set has at most half of some mailbox that reaches a count. */

@@ -54,9 +54,9 @@ class SmallGroupTest {
     }
 
     @Test
-    void a_quorum_of_nearly_all_gets_the_lightest_group_in_which_it_lacks_a_process() {
+    void a_quorum_of_nearly_all_gets_the_lightest_group_in_which_the_process_that_it_lacks_tips_a_plurality() {
         assertThat(WeightedGroups.besides(THREE, List.of(moreThan(23, 24))))
-                .containsExactly(new SmallGroup(List.of(1, 1, 23)));
+                .containsExactly(new SmallGroup(List.of(1, 12, 12)));
     }
 
     @Test
