@@ -150,7 +150,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             if (size.firstTimeout() <= TimeoutPolicy.LONGEST.toNanos() / HOPELESS) {
                 probeAt = turn.clock() + PROBE * size.firstTimeout();
                 isStalled = true;
-                size.reset(turn.clock());
+                size.outageBegins(0, turn.clock());
                 isBounded = true;
                 all.get().stream()
                         .filter(it -> it.result == null && it.machine.isRunning())
@@ -183,11 +183,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         return true;
     }
 
-    /** How long the rounds of the instance are to wait at least; 0 unless other instances can make queues. */
+    /** How long the rounds of an instance that has timed out are to wait at least, and to learn from at most; or 0. */
     long expectedWait(LiveInstance<P> it) {
-        return contenders.size() > WindowSize.FEWEST
-                ? size.expectedWait(it.machine.attempt().elapsed(turn.clock()), turn.clock())
-                : 0;
+        AttemptClock attempt = it.machine.attempt();
+        boolean hasQueues = contenders.size() > WindowSize.FEWEST;
+        // waits for the stretched timeouts of other members would keep all timeouts stretched
+        boolean isStretched = attempt.firstTimeout() > size.firstTimeout();
+        long wait = hasQueues || isStretched ? size.expectedWait(attempt.elapsed(turn.clock()), turn.clock()) : 0;
+        return hasQueues || wait <= attempt.firstTimeout() ? wait : 0;
     }
 
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
@@ -203,9 +206,13 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         size.noteFirstTimeout(attempt.firstTimeout());
         size.noteFirstTimeout(turn.leastTimeout());
         if (!isAlone && suggestsOutage(it)) {
-            probeAt = isStalled ? probeAt : turn.clock() + PROBE * size.firstTimeout();
-            isStalled = true;
-            size.reset(turn.clock());
+            if (isStalled) {
+                size.outageLasts(turn.clock());
+            } else {
+                probeAt = turn.clock() + PROBE * size.firstTimeout();
+                size.outageBegins(runningAtLastResult(), turn.clock());
+                isStalled = true;
+            }
             bound();
         } else if (!isBounded
                 && count.getAsInt() > WindowSize.FEWEST
@@ -218,7 +225,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (contender != null && !waiting.isEmpty() && placed.remove(contender)) {
             if (isAlone && contender.rank != Rank.ALONE) {
                 // it has cost the others nothing, so a stream of such instances must not keep the window small
-                size.decided(contender.places, false, waiting.size(), turn.clock());
+                size.decided(contender.places, false, this::running, waiting.size(), turn.clock());
             }
             contender.rank = isAlone ? Rank.ALONE : contender.rank == Rank.PROBE ? Rank.USUAL : contender.rank;
             if (it.machine.expiredTimeouts() >= TURN << contender.turns) {
@@ -228,6 +235,15 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             placed.add(contender);
         }
         assignPlaces();
+    }
+
+    /** How many of the undecided instances were running when the last one was decided. */
+    private int runningAtLastResult() {
+        long now = turn.clock();
+        return (int) all.get().stream()
+                .filter(it -> it.result == null && !it.machine.attempt().isHeld())
+                .filter(it -> now - it.machine.attempt().elapsed(now) <= turn.lastResultAt())
+                .count();
     }
 
     /** Whether nothing is decided, and a slow network does not explain that. */
@@ -359,14 +375,22 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             size.stayed(turn.clock() - contender.placedAt);
         }
         if (!waiting.isEmpty()) {
-            size.decided(contender.places, !hadPlace || isOutrun(), waiting.size(), turn.clock());
+            size.decided(contender.places, !hadPlace || isOutrun(), this::running, waiting.size(), turn.clock());
         }
     }
 
     /** Whether another member has begun the first instance that waits here. */
     private boolean isOutrun() {
-        Contender<P> next = waiting.first();
-        return next.isNew && !next.live.machine.isDormant();
+        return isBegunElsewhere(waiting.first());
+    }
+
+    private boolean isBegunElsewhere(Contender<P> waiter) {
+        return waiter.isNew && !waiter.live.machine.isDormant();
+    }
+
+    private int running() {
+        return placed.size()
+                + (int) waiting.stream().filter(this::isBegunElsewhere).count();
     }
 
     /** Gives the places to the instances of the lowest ranks, and ends the bound if it is not needed. */

@@ -35,7 +35,7 @@ public final class RoundTrips {
     /**
      * The last round trips to one member.
      *
-     * @param least the shortest ever
+     * @param least what they take without queues of the group's making
      * @param standing by how much the shortest of them is longer: a queue that has not emptied meanwhile
      * @param rise by how much they exceed the usual variation; it shows short bursts too
      * @param longest the longest of them
@@ -51,8 +51,16 @@ public final class RoundTrips {
         final long[] samples = new long[SAMPLES];
         int latest;
         long sum;
+        /** The shortest since the last outage, unless none has been measured since. */
         long least = Long.MAX_VALUE;
+
+        boolean isBeforeOutage;
         long leastSum = Long.MAX_VALUE;
+        /** What a {@link GrowthTrial} has taken for the round trip without queues, and what held before that. */
+        long unloaded;
+
+        long unloadedBefore;
+        long recentLeastSum = Long.MAX_VALUE;
 
         void sample(long nanos, long now) {
             if (sampledAt == NONE) {
@@ -62,23 +70,31 @@ public final class RoundTrips {
             latest = (latest + 1) % SAMPLES;
             sum += nanos - samples[latest];
             samples[latest] = nanos;
-            least = Math.min(least, nanos);
+            least = isBeforeOutage ? nanos : Math.min(least, nanos);
+            isBeforeOutage = false;
             leastSum = Math.min(leastSum, sum);
+            unloaded = Math.min(unloaded, 2 * sum / SAMPLES);
+            recentLeastSum = Math.min(recentLeastSum, sum);
             sampledAt = now;
         }
 
         RoundTrip roundTrip() {
             long shortest = Long.MAX_VALUE;
             long longest = 0;
-            for (long sample : samples) {
+            // a queue empties no faster than time passes, so a sudden fall shows how much the network itself varies
+            long fall = 0;
+            for (int i = 0; i < SAMPLES; i++) {
+                long sample = samples[i];
+                fall = i == latest ? fall : Math.max(fall, sample - samples[(i + 1) % SAMPLES]);
                 shortest = Math.min(shortest, sample);
                 longest = Math.max(longest, sample);
             }
-            long excess = Math.max(0, Math.min(sum / SAMPLES, samples[latest]) - least);
+            long usual = Math.max(Math.max(least, leastSum / SAMPLES), unloaded);
+            long excess = Math.max(0, Math.min(sum / SAMPLES, samples[latest]) - usual);
             // the least mean lies about halfway between the least sample and the usual mean
-            long variation = 2 * (leastSum / SAMPLES - least);
-            return new RoundTrip(
-                    least, shortest - least, Math.max(excess - variation, Math.min(excess, SHORT)), longest);
+            long variation = 2 * Math.max(0, leastSum / SAMPLES - least);
+            long rise = Math.max(excess - Math.max(variation, fall), Math.min(excess, SHORT));
+            return new RoundTrip(usual, Math.max(0, shortest - usual - fall), rise, longest);
         }
     }
 
@@ -162,13 +178,32 @@ public final class RoundTrips {
         return Optional.ofNullable(most == null ? quickest : most);
     }
 
-    /** The network has become slower: the present round trips have no queues. */
-    public void forgetLeast() {
+    /** An outage has emptied the queues, and may end on a slower network. */
+    void outageBegins() {
         for (Peer peer : peers) {
-            if (peer.sampledAt != NONE) {
-                peer.least += peer.roundTrip().standing();
-                peer.leastSum = peer.sum;
-            }
+            peer.isBeforeOutage = true;
+        }
+    }
+
+    /** Only the round trips from now on are recent. */
+    void forgetRecent() {
+        for (Peer peer : peers) {
+            peer.recentLeastSum = Long.MAX_VALUE;
+        }
+    }
+
+    /** The least mean of the recent round trips has no queue of the group's making. */
+    void takeAsUnloaded() {
+        for (Peer peer : peers) {
+            peer.unloadedBefore = peer.unloaded;
+            peer.unloaded = Math.max(peer.unloaded, Math.min(peer.recentLeastSum, peer.sum) / SAMPLES);
+        }
+    }
+
+    /** They did have queues. */
+    void undoUnloaded() {
+        for (Peer peer : peers) {
+            peer.unloaded = Math.min(peer.unloaded, peer.unloadedBefore);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.earshot.runtime.progress;
 
 import dev.earshot.runtime.progress.RoundTrips.RoundTrip;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * How many instances a member runs at once while it recovers: enough to keep the group busy, and too few for long
@@ -11,7 +12,7 @@ import java.util.Optional;
  * that it is multiplied by a factor in the time that an instance takes. Above the aim, that is the ratio of the aimed
  * round trip to the measured one (D. Wei et al., "FAST TCP", IEEE/ACM Transactions on Networking 14(6), 2006). Below
  * it, the factor is the higher the shorter the queue is. With an aim of 300 ms, a queue of 25 ms triples the number,
- * and one of 600 ms halves it.
+ * and one of 600 ms halves it. If the backlog grows meanwhile, a {@link GrowthTrial} tests whether the queue is real.
  */
 public final class WindowSize {
     /** The number after an outage. */
@@ -36,13 +37,14 @@ public final class WindowSize {
     /** One instance lowers {@link #stay} by at most this part. */
     private static final int DECAY = 8;
 
-    /** A queue that outlasts this many first timeouts with the fewest places is a longer delay. */
-    private static final int DRAINED = 20;
+    /** A queue of this many first timeouts need not grow to count. */
+    private static final int VERY_LONG = 20;
 
     /** The backlog is compared with that of this many first timeouts before. */
     private static final int REVIEW = 100;
 
     private final RoundTrips roundTrips;
+    private final GrowthTrial trial;
     private double places = MOST;
     private long firstTimeout = Long.MAX_VALUE;
     private long largestTimeout = Long.MAX_VALUE;
@@ -52,8 +54,6 @@ public final class WindowSize {
     private long cutUntil = Long.MIN_VALUE;
     /** The shortest queue that slow instances have seen, since one has seen none. */
     private long shortestQueue = Long.MAX_VALUE;
-    /** Since when the fewest places have not shortened the queue. */
-    private long fewestSince;
 
     /** Whether queues have exceeded the aim under this bound. The number then at most doubles. */
     private boolean hasSeenLimit;
@@ -62,12 +62,17 @@ public final class WindowSize {
     private boolean sparesLaggards = true;
 
     private long reviewAt;
+    /** How many instances have been decided since the last review. */
+    private long decisions;
     /** -1 before the first review. */
     private int backlogAtReview = -1;
+
+    private int leastBacklog;
 
     /** It begins without a bound. */
     public WindowSize(RoundTrips roundTrips) {
         this.roundTrips = roundTrips;
+        this.trial = new GrowthTrial(roundTrips);
     }
 
     /** The current number. */
@@ -136,7 +141,7 @@ public final class WindowSize {
         }
         shortestQueue = Math.min(shortestQueue, trip.standing());
         return trip.standing() - shortestQueue > Math.max(firstTimeout, shortestQueue / PART)
-                || trip.longest() - trip.least() > DRAINED * firstTimeout;
+                || trip.longest() - trip.least() > VERY_LONG * firstTimeout;
     }
 
     /** Whether the members that instances need have queues that could make a first timeout run out. */
@@ -154,10 +159,30 @@ public final class WindowSize {
                 .orElse(0L);
     }
 
-    /** There is an outage. */
-    public void reset(long now) {
-        places = FEWEST;
-        fewestSince = now;
+    /**
+     * An outage begins.
+     *
+     * @param running how many instances ran when the last one was decided; they keep their places if nothing queued
+     */
+    public void outageBegins(int running, long now) {
+        places = Math.max(FEWEST, Math.min(places, running));
+        if (!hadQueue(now)) {
+            roundTrips.outageBegins();
+        }
+        outageLasts(now);
+    }
+
+    private boolean hadQueue(long now) {
+        return roundTrips
+                .mostQueued(Long.MAX_VALUE / 2, Long.MAX_VALUE, now)
+                .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
+                .isPresent();
+    }
+
+    /** Still nothing is decided. */
+    public void outageLasts(long now) {
+        places = hadQueue(now) ? FEWEST : places;
+        trial.reset();
         backlogAtReview = -1;
     }
 
@@ -177,7 +202,6 @@ public final class WindowSize {
             return false;
         }
         places = Math.max(FEWEST, Math.min(places, running * factor(trip)));
-        fewestSince = now;
         hasSeenLimit = true;
         cutUntil = now + trip.longest();
         return true;
@@ -226,6 +250,7 @@ public final class WindowSize {
         hasSeenLimit = false;
         shortestQueue = Long.MAX_VALUE;
         sparesLaggards = true;
+        trial.reset();
         backlogAtReview = -1;
     }
 
@@ -239,10 +264,12 @@ public final class WindowSize {
      *
      * @param placesThen the number when the instance began; the round trips say nothing yet about a higher one
      * @param isOutrun whether other members run more instances. Only those lower their numbers, so that all agree
+     * @param running gives the number of instances that this member or another has begun
      * @param backlog how many instances wait
      */
-    public void decided(int placesThen, boolean isOutrun, int backlog, long now) {
-        review(backlog, now);
+    public void decided(int placesThen, boolean isOutrun, IntSupplier running, int backlog, long now) {
+        hasSeenLimit &= !trial.stands(places(), () -> isHeldBack(now), now);
+        review(running, backlog, now);
         Optional<RoundTrip> trip = roundTrip(stay, now);
         // members of earlier releases echo nothing
         double factor = trip.map(this::factor).orElse(2.0);
@@ -252,20 +279,34 @@ public final class WindowSize {
         } else if (!isOutrun) {
             places = Math.max(FEWEST, places + factor - 1);
         }
-        if (factor >= 1 || isOutrun || places() > FEWEST) {
-            fewestSince = now;
-        } else if (now - fewestSince > 2 * (stay + trip.orElseThrow().longest()) + DRAINED * firstTimeout) {
-            roundTrips.forgetLeast();
-            hasSeenLimit = false;
-        }
     }
 
-    /** A member that is slower than the load must not hold the others to its rate for ever. */
-    private void review(int backlog, long now) {
-        if (backlogAtReview < 0 || now >= reviewAt) {
-            sparesLaggards &= backlogAtReview < 0 || backlog <= backlogAtReview + backlogAtReview / 8;
-            backlogAtReview = backlog;
-            reviewAt = now + REVIEW * firstTimeout;
+    private boolean isHeldBack(long now) {
+        return roundTrip(stay, now).filter(it -> it.standing() > aim(it) / PART).isPresent();
+    }
+
+    /** If the backlog grows under a bound, the bound must show that it is needed. */
+    private void review(IntSupplier running, int backlog, long now) {
+        decisions++;
+        if (backlogAtReview < 0) {
+            leastBacklog = backlog;
+        } else if (now < reviewAt) {
+            if (reviewAt - now > REVIEW * firstTimeout / 2) {
+                roundTrips.forgetRecent();
+            }
+            return;
+        } else {
+            // a member that is slower than the load must not hold the others to its rate for ever
+            sparesLaggards &= backlog <= backlogAtReview + backlogAtReview / 8;
+            leastBacklog = Math.min(leastBacklog, backlog);
+            // a real queue that is doubled costs capacity, so the backlog must have grown by a period's decisions
+            if (backlog - leastBacklog > decisions && isHeldBack(now) && trial.isDue(REVIEW * firstTimeout, now)) {
+                trial.begin(Math.max(places(), running.getAsInt()), () -> isHeldBack(now));
+            }
         }
+        roundTrips.forgetRecent();
+        decisions = 0;
+        backlogAtReview = backlog;
+        reviewAt = now + REVIEW * firstTimeout;
     }
 }

@@ -67,6 +67,19 @@ class RoundTripsTest {
     }
 
     @Test
+    void nor_are_delays_that_vary_by_far_more_than_the_least_one() {
+        SplittableRandom random = new SplittableRandom(1);
+        exchange(1, 1, 0);
+        int queued = 0;
+        for (int i = 0; i < 200; i++) {
+            exchange(1, random.nextInt(1, 1_500), 0);
+            queued += mostQueued(10_000).standing() > 0 ? 1 : 0;
+        }
+
+        assertThat(queued).isLessThan(20);
+    }
+
+    @Test
     void a_member_with_a_longer_queue_than_asked_for_counts_only_if_all_have_one() {
         exchange(1, 1, 0);
         exchange(2, 1, 0);

@@ -17,7 +17,7 @@ class WindowSizeTest {
     @BeforeEach
     void there_was_an_outage() {
         size.noteFirstTimeout(100 * MILLISECOND);
-        size.reset(now);
+        size.outageBegins(0, now);
     }
 
     private void measure(int peer, long millis) {
@@ -37,7 +37,7 @@ class WindowSizeTest {
             others.run();
             for (int j = 0; j < places; j++) {
                 size.stayed(2 * millis * MILLISECOND);
-                size.decided(places, false, backlog, now);
+                size.decided(places, false, () -> places, backlog, now);
             }
         }
     }
@@ -94,20 +94,66 @@ class WindowSizeTest {
         generations(1, places -> 2);
         measure(1, 1_000);
 
-        size.decided(8, true, backlog, now);
+        size.decided(8, true, () -> 8, backlog, now);
 
         assertThat(size.places()).isEqualTo(8);
     }
 
+    /** Runs generations for this long, while the backlog grows faster than instances are decided. */
+    private void overloaded(int seconds, IntUnaryOperator roundTrip) {
+        for (long end = now + seconds * 1_000L * MILLISECOND; now < end; ) {
+            backlog += 3 * size.places();
+            generations(1, roundTrip);
+        }
+    }
+
     @Test
-    void a_queue_that_the_fewest_places_do_not_shorten_is_a_longer_delay() {
+    void a_queue_that_more_places_do_not_lengthen_is_a_longer_delay() {
         measure(1, 2);
 
-        generations(4, places -> 600);
+        overloaded(9, places -> 600);
         assertThat(size.places()).isEqualTo(WindowSize.FEWEST);
 
-        generations(3, places -> 600);
+        overloaded(5, places -> 600);
         assertThat(size.places()).isGreaterThan(30);
+    }
+
+    @Test
+    void one_that_they_lengthen_is_real_and_is_tried_ever_more_seldom() {
+        measure(1, 2);
+        IntUnaryOperator queue = places -> 2 + 10 * places;
+        int tried = 0;
+
+        for (int second = 0; second < 600; second++) {
+            overloaded(1, queue);
+            assertThat(size.places()).isLessThanOrEqualTo(62);
+            tried += size.places() > 40 ? 1 : 0;
+        }
+
+        assertThat(tried).isBetween(1, 20);
+    }
+
+    @Test
+    void an_outage_leaves_the_places_that_made_no_queue_and_may_end_on_a_slower_network() {
+        size.lift();
+        measure(1, 2);
+
+        size.outageBegins(50, now);
+        assertThat(size.places()).isEqualTo(50);
+
+        generations(1, places -> 600);
+        assertThat(size.places()).isGreaterThan(200);
+    }
+
+    @Test
+    void after_a_queue_it_leaves_the_fewest() {
+        size.lift();
+        measure(1, 2);
+        measure(1, 200);
+
+        size.outageBegins(50, now);
+
+        assertThat(size.places()).isEqualTo(WindowSize.FEWEST);
     }
 
     @Test
