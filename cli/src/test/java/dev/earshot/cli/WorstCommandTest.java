@@ -81,6 +81,18 @@ class WorstCommandTest {
         assertThat(again.exit()).as(again.err()).isZero();
     }
 
+    @Tag("medium")
+    @Test
+    void a_stall_under_load_gives_its_backlog_and_rates() {
+        Ran search = simulate("LastVoting --n 3 --worst --vary load --runs 20 --limit 5s --rules 0.6");
+
+        assertThat(search.out())
+                .containsPattern(
+                        "\n  backlog: \\d{2,} instances open at the limit; on the stable network, [34]\\d\\.\\d"
+                                + " arrived and \\d+\\.\\d were decided a second\n");
+        assertThat(search.exit()).isEqualTo(2);
+    }
+
     @Test
     void only_the_search_varies_anything() {
         assertThat(simulate("LastVoting --n 3 --vary load").err())

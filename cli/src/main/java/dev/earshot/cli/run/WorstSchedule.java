@@ -38,6 +38,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -46,9 +47,16 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param setting that of the worst schedule
  * @param bound the longest delay, as a text
  * @param resultless the processes that were told results, and compute none in perfect rounds
+ * @param backlog null unless a schedule stalls under load
  */
 @NullMarked
-record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bound, long seed, PidSet resultless) {
+record WorstSchedule(
+        WorstScheduleSearch.Found found,
+        Setting setting,
+        String bound,
+        long seed,
+        PidSet resultless,
+        LoadedScheduleRunner.@Nullable Backlog backlog) {
     static final int RUNS = 1000;
 
     /** Below half of the first default timeout, as a synchronous algorithm needs it. */
@@ -97,7 +105,14 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
                         new LoadedScheduleRunner<>(base, protocol, duration(bound), of.seed(), stop);
                 WorstScheduleSearch.Found found =
                         ended(new WorstScheduleSearch(schedules, loaded, stop).run(of.seed(), count, progress::done));
-                return new WorstSchedule(found, loaded.setting(found.worst()), bound, of.seed(), PidSet.empty());
+                boolean stalls = found.fate().kind() == ScheduleOutcome.Kind.STALLED && !stop.getAsBoolean();
+                return new WorstSchedule(
+                        found,
+                        loaded.setting(found.worst()),
+                        bound,
+                        of.seed(),
+                        PidSet.empty(),
+                        stalls ? loaded.backlog(found.worst()) : null);
             }
             WorstScheduleSearch.Found found =
                     new WorstScheduleSearch(schedules, trial, stop).run(of.seed(), count, progress::done);
@@ -109,7 +124,7 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
             }
             PidSet resultless = trial.resultlessInPerfectRounds(
                     ended(found).worst().inputs(), found.origins().toldTo());
-            return new WorstSchedule(found, trial.setting(found.worst()), bound, of.seed(), resultless);
+            return new WorstSchedule(found, trial.setting(found.worst()), bound, of.seed(), resultless, null);
         } catch (RefusedException | IllegalArgumentException e) {
             throw new InputException(String.valueOf(e.getMessage()), e);
         }
@@ -198,6 +213,14 @@ record WorstSchedule(WorstScheduleSearch.Found found, Setting setting, String bo
 
     private String help() {
         List<String> lines = new ArrayList<>(RuntimeHelp.lines(found.origins()));
+        if (backlog != null) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "backlog: %s open at the limit; on the stable network, %.1f arrived and %.1f were decided a second",
+                    Words.count(backlog.open(), "instance"),
+                    backlog.arriving(),
+                    backlog.decided()));
+        }
         if (!resultless.isEmpty()) {
             lines.add("note: without telling, " + ToldResults.names(resultless) + " would have no result even after "
                     + FaultScheduleRunner.perfectPhases(found.worst().n())

@@ -108,6 +108,22 @@ public final class LoadedScheduleRunner<P extends RoundProcess<?, ?>>
         return fate.kind() == Kind.STALLED && !hasSpareCapacity(schedule) ? ScheduleOutcome.of(Kind.SKIPPED) : fate;
     }
 
+    /**
+     * How a run has ended.
+     *
+     * @param open the instances in which a steady process has no result
+     * @param arriving instances a second since the network was stable
+     * @param decided the same for the instances that were completed
+     */
+    public record Backlog(int open, double arriving, double decided) {}
+
+    /** Repeats the run of a schedule. */
+    public Backlog backlog(FaultSchedule schedule) {
+        Trial trial = new Trial(setting(schedule), schedule.steady(), schedule.stableAt());
+        trial.fate();
+        return trial.backlog();
+    }
+
     /** Crashes, quirks and uneven delays can take so much of the capacity that no runtime would catch up. */
     private boolean hasSpareCapacity(FaultSchedule schedule) {
         FaultSchedule calm = schedule.withOnlyLastingFaults();
@@ -125,6 +141,10 @@ public final class LoadedScheduleRunner<P extends RoundProcess<?, ?>>
         private final Map<Long, Long> open = new LinkedHashMap<>();
 
         private long laggedAt;
+        /** Since the network was stable. */
+        private int arrived;
+
+        private int decided;
 
         Trial(Setting setting, PidSet steady, long stableAt) {
             this.run = new SimulatedRun<>(protocol, setting.parameters(), setting.seed(seed, 0), this);
@@ -145,6 +165,11 @@ public final class LoadedScheduleRunner<P extends RoundProcess<?, ?>>
                     : new ScheduleOutcome(Kind.DECIDED, Math.max(0, laggedAt - stableAt));
         }
 
+        Backlog backlog() {
+            double seconds = Math.max(1, run.now() - stableAt) / 1e9;
+            return new Backlog(open.size(), arrived / seconds, decided / seconds);
+        }
+
         boolean keepsUp() {
             run.run(() -> lags() || run.now() >= stableAt || stop.getAsBoolean());
             return !lags() && !stop.getAsBoolean();
@@ -163,6 +188,7 @@ public final class LoadedScheduleRunner<P extends RoundProcess<?, ?>>
         @Override
         public RunObserver<P> observer(long instance) {
             open.put(instance, run.now());
+            arrived += run.now() >= stableAt ? 1 : 0;
             return new RunObserver<>() {
                 private PidSet missing = steady;
 
@@ -189,8 +215,8 @@ public final class LoadedScheduleRunner<P extends RoundProcess<?, ?>>
 
                 private void done(Pid p) {
                     missing = missing.without(p);
-                    if (missing.isEmpty()) {
-                        open.remove(instance);
+                    if (missing.isEmpty() && open.remove(instance) != null && run.now() >= stableAt) {
+                        decided++;
                     }
                 }
             };
