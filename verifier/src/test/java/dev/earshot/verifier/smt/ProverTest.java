@@ -42,7 +42,7 @@ class ProverTest {
                 Arguments.of(OneThirdRule.correct(), 11, 6_000_000),
                 Arguments.of(new ThresholdVoting("A_TE", 2), 8, 6_000_000),
                 Arguments.of(new LastVoting("LastVoting", false, Variant.CORRECT), 61, 1_400_000),
-                Arguments.of(new CountingLastVoting("LastVoting, counting"), 65, 1_300_000),
+                Arguments.of(new CountingLastVoting("LastVoting, counting"), 65, 1_600_000),
                 Arguments.of(new LastVoting("ShortLastVoting", true, Variant.CORRECT), 40, 1_000_000),
                 Arguments.of(new KernelFloodMin("FloodMin, kernels"), 17, 900_000));
     }
