@@ -108,6 +108,20 @@ class OnePaceTest {
     }
 
     @Test
+    void short_timeouts_at_a_minority_do_not_rush_a_waiting_algorithm() {
+        String[] lines = {
+            "delay: 400ms + p0 -> p1 10ms + p1 -> p0 p2 p4 10ms",
+            "partition: cut(p0 p1 p4 -> p3)@0ms..1ms",
+            "timeout: elastic(100ms, 2, 2s) + p2 40ms + p3 100ms",
+            "limit: 20s"
+        };
+        List<Integer> inputs = List.of(4, 3, 4, 0, 4);
+
+        assertThat(Schedules.run(setting("UniformVoting", 5, lines), inputs).isDecided())
+                .isTrue();
+    }
+
+    @Test
     void a_process_that_is_back_need_not_wait_for_a_repeat() {
         String[] lines = {"delay: 1ms", "crash: p1 + p3@0ms..20s", "journal: 1ms", "limit: 20400ms"};
 
@@ -217,7 +231,7 @@ class OnePaceTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @CsvSource({"LastVoting", "OneThirdRule"})
+    @CsvSource({"LastVoting", "OneThirdRule", "UniformVoting", "OneStepPaxos"})
     void no_searched_quirk_stalls_a_group(String algorithm) {
         Found found = Schedules.searchWith(
                 EnumSet.allOf(Quirk.Kind.class),

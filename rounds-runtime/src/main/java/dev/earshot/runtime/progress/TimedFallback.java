@@ -33,6 +33,8 @@ final class TimedFallback implements TimedRounds {
     private int ticks;
     /** The timers that have run out since the timeout was set, also those that do not count towards it. */
     private int timers;
+    /** Whether the running timer ends the timeout. The clock cannot tell, since a timer may be a little early on it. */
+    private boolean isLastTimer;
     /** A period after it fell back, or after a silent process was heard again. */
     private long hopefulUntil = -1;
 
@@ -42,6 +44,8 @@ final class TimedFallback implements TimedRounds {
 
     /** When the meeting round had passed the current one. */
     private long passedAt = NEVER;
+    /** Whether that has ended a timeout. The round of a waiting algorithm may stay open, and then has whole ones. */
+    private boolean isOverdue;
 
     private long quickestMajority = NEVER;
     /** The last round that was complete, and how long it took if that measures the network. */
@@ -72,9 +76,8 @@ final class TimedFallback implements TimedRounds {
         this.kept = kept;
         this.silence = silence;
         this.memory = memory;
-        // an enforced condition, or the quorum among liars, already keeps a minority from running ahead
-        boolean canRunAhead = kept == 0 && regime.liars() == 0;
-        this.majority = canRunAhead && regime.has(RuntimeRule.MAJORITY_PACE)
+        // the quorum among liars already keeps a minority from running ahead
+        this.majority = regime.liars() == 0 && regime.has(RuntimeRule.MAJORITY_PACE)
                 ? new MajorityPace(regime.n(), self, others, blocks)
                 : null;
     }
@@ -94,6 +97,7 @@ final class TimedFallback implements TimedRounds {
         openedAt = now;
         majorityAt = NEVER;
         passedAt = NEVER;
+        isOverdue = false;
     }
 
     @Override
@@ -127,15 +131,18 @@ final class TimedFallback implements TimedRounds {
         timeout = length;
         silence.setTimeout(length);
         timers = 0;
+        isLastTimer = false;
         ticks = 0;
     }
 
+    /** At the pace of a majority, the timeout counts from its arrival, and is half a timeout once it has gone on. */
     @Override
     public long interval(long now) {
-        long left = passedAt == NEVER ? NEVER : timeout / 2 - (now - passedAt);
-        if (ticks >= TICKS && majority != null && majorityAt != NEVER) {
+        long left = passedAt == NEVER || isOverdue ? NEVER : timeout / 2 - (now - passedAt);
+        if (ticks >= TICKS && majorityAt != NEVER) {
             left = Math.min(left, timeout - (now - majorityAt));
         }
+        isLastTimer = left <= tickNanos();
         return Math.max(1, Math.min(tickNanos(), left));
     }
 
@@ -143,16 +150,14 @@ final class TimedFallback implements TimedRounds {
         return (timeout + TICKS - 1) / TICKS;
     }
 
-    /** At the pace of a majority, the timeout counts from its arrival, and half a timeout from when it has gone on. */
     @Override
     public boolean tick(long now) {
         // the first tick after the quorum has arrived may come at once, and does not count
         ticks = hasQuorum() ? ticks + 1 : -1;
         timers++;
-        if (passedAt != NEVER && now - passedAt >= timeout / 2) {
-            return true;
-        }
-        return ticks >= TICKS && (majority == null || majorityAt == NEVER || now - majorityAt >= timeout);
+        isOverdue |= isLastTimer && passedAt != NEVER;
+        return isLastTimer
+                || (ticks >= TICKS && (majority == null || majorityAt == NEVER || now - majorityAt >= timeout));
     }
 
     /** Whether a majority is heard, and has not arrived in the current round. The round then outlasts its timeout. */

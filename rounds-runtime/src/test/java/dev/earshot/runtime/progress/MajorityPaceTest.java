@@ -2,6 +2,7 @@ package dev.earshot.runtime.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundOrder;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -9,6 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** The view of p0 in a group of five. Rounds 5 to 14 are the first block. */
 class MajorityPaceTest {
+    private static final TimedPhaseSchedule BLOCKS = new TimedPhaseSchedule(new RoundOrder(0, 1), 5, 10);
+
     private final int[] reached = {-1, -1, -1, -1, -1};
     private final PeerRounds others = new PeerRounds() {
         @Override
@@ -31,8 +34,7 @@ class MajorityPaceTest {
             return (int) Arrays.stream(reached).filter(it -> it >= round).count();
         }
     };
-    private final MajorityPace pace =
-            new MajorityPace(5, 0, others, new TimedPhaseSchedule(new RoundOrder(0, 1), 5, 10));
+    private final MajorityPace pace = new MajorityPace(5, 0, others, BLOCKS);
 
     /** The round in which p0 is after it has heard of p1 to p4 in these rounds. */
     private int after(int round, IntPredicate isSilent, int... rounds) {
@@ -79,5 +81,55 @@ class MajorityPaceTest {
     void without_a_majority_it_follows_any_process_between_the_blocks() {
         assertThat(after(14, q -> q > 1, 15, -1, -1, -1)).isEqualTo(14);
         assertThat(after(15, q -> q > 1, 16, -1, -1, -1)).isEqualTo(16);
+    }
+
+    /** Round 6 has begun at time 0, with a timeout of 800. The others are in round 5. */
+    private TimedFallback timedRound() {
+        ProgressRules rules = new ProgressRules(5, ProgressRules.Timing.AS_FALLBACK, RuleSet.RELEASE_0_7, false, 0);
+        TimedFallback timed =
+                new TimedFallback(rules, BLOCKS, others, 0, 0, new SilenceDetector(5, 10_000, PidSet.empty(), 0), null);
+        Arrays.fill(reached, 1, 5, 5);
+        timed.opened(6, 0);
+        timed.arm(800, 0);
+        return timed;
+    }
+
+    /** When the timeout is over, if p1 to p4 are heard to be in these rounds at time 250, and timers come so early. */
+    private long endOfTimeout(long early, int... rounds) {
+        TimedFallback timed = timedRound();
+        long now = 0;
+        for (int timers = 0; timers < 20; timers++) {
+            long next = now + timed.interval(now) - early;
+            if (now < 250 && next >= 250) {
+                System.arraycopy(rounds, 0, reached, 1, 4);
+                assertThat(timed.isOvertaken(250) || timed.isComplete(q -> false, 250))
+                        .isFalse();
+            }
+            now = next;
+            if (timed.tick(now)) {
+                return timed.awaitsMajority(now) ? Long.MAX_VALUE : now;
+            }
+        }
+        throw new AssertionError("the timers do not end");
+    }
+
+    @Test
+    void a_round_outlasts_its_timeout_while_the_majority_is_behind() {
+        assertThat(endOfTimeout(0, 6, 5, 5, 5)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void the_timeout_counts_from_the_arrival_of_the_majority() {
+        assertThat(endOfTimeout(0, 6, 6, 5, 5)).isEqualTo(250 + 800);
+    }
+
+    @Test
+    void half_of_it_is_left_when_the_majority_has_gone_on() {
+        assertThat(endOfTimeout(0, 7, 7, 7, 5)).isEqualTo(250 + 400);
+    }
+
+    @Test
+    void a_last_timer_that_is_a_little_early_ends_it_too() {
+        assertThat(endOfTimeout(1, 6, 6, 5, 5)).isEqualTo(250 + 800 - 1);
     }
 }
