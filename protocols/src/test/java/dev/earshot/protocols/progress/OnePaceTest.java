@@ -122,6 +122,19 @@ class OnePaceTest {
     }
 
     @Test
+    void a_majority_that_has_met_gives_up_keeping_rounds_for_a_crashed_process() {
+        String[] lines = {
+            "delay: 1ms",
+            "crash: p0 + p1@0ms..252ms",
+            "pause: p2@72ms..137718ms + p3@177ms..1427ms",
+            "journal: 0ms",
+            "limit: 160s"
+        };
+
+        assertThat(run("OneStepPaxos", 4, "0.7", lines).isDecided()).isTrue();
+    }
+
+    @Test
     void a_process_that_is_back_need_not_wait_for_a_repeat() {
         String[] lines = {"delay: 1ms", "crash: p1 + p3@0ms..20s", "journal: 1ms", "limit: 20400ms"};
 

@@ -497,13 +497,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             quietTimeout();
             return;
         }
-        if (pace != null && pace.awaitsMajority(now)) {
-            context.counters.repeated++;
-            outbound.transmit(effects, afterwards.progress(round));
-            settle();
-            return;
-        }
-        expired = true;
+        boolean awaitsMajority = pace != null && pace.awaitsMajority(now);
+        expired |= !awaitsMajority;
         if (hasty != null) {
             others.raiseTarget(targetWithoutHaste());
         }
@@ -517,8 +512,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (context.synchroniser != null && !waits() && current == round) {
             afterwards.stuck();
         }
-        if (waits() && status == Status.RUNNING && current == round) {
-            afterwards.stuck();
+        if ((waits() || awaitsMajority) && status == Status.RUNNING && current == round) {
+            if (waits()) {
+                afterwards.stuck();
+            }
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(round));
         }

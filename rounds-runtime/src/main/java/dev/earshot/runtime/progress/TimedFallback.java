@@ -164,6 +164,7 @@ final class TimedFallback implements TimedRounds {
     boolean awaitsMajority(long now) {
         return majority != null
                 && majorityAt == NEVER
+                && !hasMajority(q -> false)
                 && passedAt == NEVER
                 && majority.meetingRound(round, q -> silence.isSilent(q, now)) >= 0;
     }
