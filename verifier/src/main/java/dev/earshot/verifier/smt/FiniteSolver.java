@@ -49,18 +49,27 @@ final class FiniteSolver {
     /** Whether a structure that the first search finds will do, as nobody is shown it. */
     private final boolean takesAny;
 
+    /** A search may write out as much as one with so many times its units. */
+    private final int gateFactor;
+
     FiniteSolver(Z3 z3) {
-        this(z3, false);
+        this(z3, false, 1);
     }
 
-    private FiniteSolver(Z3 z3, boolean takesAny) {
+    private FiniteSolver(Z3 z3, boolean takesAny, int gateFactor) {
         this.z3 = z3;
         this.takesAny = takesAny;
+        this.gateFactor = gateFactor;
     }
 
     /** A solver whose structures may come from the first search of {@link #refuteLikelyValid}, which is much cheaper. */
     FiniteSolver takingAnyStructure() {
-        return new FiniteSolver(z3, true);
+        return new FiniteSolver(z3, true, 1);
+    }
+
+    /** The same with more gates than a usual search has, since a proof does not count until its premises have a witness. */
+    FiniteSolver forWitnesses() {
+        return new FiniteSolver(z3, true, 2 * QUICK);
     }
 
     /** A structure of n processes in which the hypotheses hold and the goal does not. */
@@ -159,7 +168,7 @@ final class FiniteSolver {
             Grounding grounding =
                     new Grounding(context, domains, flattening.pinned(), tried, isSymmetric, z3::isCancelled);
             Solver solver = isQuick ? context.mkSimpleSolver() : context.mkSolver();
-            grounding.limitTo(units);
+            grounding.limitTo(gateFactor * units);
             try {
                 for (int i = 0; i <= premises; i++) {
                     if (z3.isCancelled()) {

@@ -386,7 +386,7 @@ public final class Prover {
     @Internal
     public boolean hasWitness(List<Labelled> hypotheses, int n) {
         Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
-        return finite.takingAnyStructure()
+        return finite.forWitnesses()
                         .refuteLikelyValid(never, n, settings.finite().perCheck())
                 instanceof SearchResult.Found;
     }

@@ -54,6 +54,16 @@ class GroundingTest {
                 .isEqualTo(new SearchResult.GaveUp("the formulas are too large to write out", 1_000_000));
     }
 
+    @Tag("heavy")
+    @Test
+    void a_witness_may_take_more_gates() {
+        FiniteSolver solver = new FiniteSolver(new Z3());
+
+        assertThat(solver.refuteLikelyValid(lookUp(20), 3, 8_000_000)).isInstanceOf(SearchResult.GaveUp.class);
+        assertThat(solver.forWitnesses().refuteLikelyValid(lookUp(20), 3, 8_000_000))
+                .isInstanceOf(SearchResult.Found.class);
+    }
+
     @Tag("medium")
     @Test
     void an_incremental_search_gives_up_too_and_tells_its_work() {
