@@ -32,8 +32,8 @@ public final class DecisionCatchUp {
     private static final int MOST_ANSWERED_RUNS = 4096;
     private static final int MOST_UNASKED_RUNS = 2048;
 
-    /** Learning ends after so many answers of all peers without a change, since an instance may never be decided. */
-    private static final int MOST_FRUITLESS = 30;
+    /** Learning ends if all peers have answered without a change for so long, since an instance may never be decided. */
+    private static final long FRUITLESS = 30 * SECOND;
 
     private record Received(int from, CatchUpMessage part) {}
 
@@ -63,10 +63,13 @@ public final class DecisionCatchUp {
     private int runsAsked;
     private int learned;
 
-    /** The barred instances that peers held at their last answers, and how often in a row they have said so. */
+    /** How many results the question before has brought, if this one has followed it at once; else 0. */
+    private int learnedBefore;
+
+    /** The barred instances that peers held at their last answers, and since when they have said so. */
     private InstanceSet awaited = InstanceSet.exact();
 
-    private int fruitless;
+    private long awaitedSince;
 
     /**
      * @param tells whether the result of one process stands for all
@@ -122,18 +125,23 @@ public final class DecisionCatchUp {
         received.clear();
         questions.forEach((from, missing) -> answer(from, missing, now));
         boolean due = now >= nextQuestion
-                || (learned >= MOST_RESULTS && answered)
+                || (answered && hasLearnedFullPage())
                 || history.known.runs() - runsAsked > MOST_UNASKED_RUNS;
         if (due) {
             ask(now);
         }
         if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
             boolean mayHaveMore = learnPages();
-            settle();
+            settle(now);
             if (mayHaveMore) {
                 ask(now);
             }
         }
+    }
+
+    /** A page of large results is short. It is taken for a full one as long as the pages do not shrink. */
+    private boolean hasLearnedFullPage() {
+        return learned >= MOST_RESULTS || (learned > 1 && 2 * learned > learnedBefore);
     }
 
     private void learn(int from, long instance, Object result) {
@@ -143,17 +151,18 @@ public final class DecisionCatchUp {
         }
     }
 
-    /** Learns what the peers have sent with their answers, and returns whether more may follow. */
+    /** Learns what the peers have sent with their answers, and returns whether more barred results may follow. */
     private boolean learnPages() {
         SortedMap<Long, AscendingResults.Told> results = pages.take();
         long lowest = results.isEmpty() ? 0 : history.lowestToLearn(results.keySet());
         // a peer that answers late must not evict higher results with its old ones
         results.headMap(lowest).keySet().forEach(instance -> history.known.add(instance, instance));
         results.tailMap(lowest).forEach((instance, told) -> learn(told.from(), instance, told.value()));
-        return !results.isEmpty();
+        return results.keySet().stream().anyMatch(instance -> history.barred.contains(instance, instance));
     }
 
     private void ask(long now) {
+        learnedBefore = now < nextQuestion ? learned : 0;
         nextQuestion = now + SECOND;
         learned = 0;
         runsAsked = history.coarsen();
@@ -273,7 +282,7 @@ public final class DecisionCatchUp {
     }
 
     /** An instance that no peer holds is lost if one has forgotten it, or a quorum may have. */
-    private void settle() {
+    private void settle(long now) {
         InstanceSet missing = history.missing();
         InstanceSet unheld = missing;
         InstanceSet unused = missing;
@@ -297,24 +306,20 @@ public final class DecisionCatchUp {
             history.checked = Math.max(history.checked, open.runs() == 0 ? floor : Math.min(floor, open.first(0) - 1));
         }
         if (history.learning) {
-            history.learning = goesOnLearning(unheld);
+            history.learning = goesOnLearning(unheld, now);
         }
         history.revision++;
         answers.clear();
     }
 
-    private boolean goesOnLearning(InstanceSet unheld) {
+    private boolean goesOnLearning(InstanceSet unheld, long now) {
         if (peers.stream().anyMatch(this::owesAnswer)) {
-            fruitless = 0;
+            awaitedSince = now;
             return true;
         }
         InstanceSet held = unlearned().without(unheld);
-        fruitless = held.equals(awaited) ? fruitless + 1 : 0;
+        awaitedSince = held.equals(awaited) ? awaitedSince : now;
         awaited = held;
-        return !isExhausted();
-    }
-
-    private boolean isExhausted() {
-        return awaited.runs() == 0 || fruitless >= MOST_FRUITLESS;
+        return awaited.runs() > 0 && now - awaitedSince < FRUITLESS;
     }
 }

@@ -71,7 +71,18 @@ class ReplacedDiskTest {
         assertThat(group.lostAt(0)).hasToString("none");
     }
 
-    /** Its result is its input, 70,000 times. */
+    private static final GroupDefinition<Bulky> BULKY = new GroupDefinition<>(
+            "test",
+            3,
+            1,
+            Protocol.of(Bulky::new, spec -> {
+                spec.property("agreement", Consensus.agreement());
+                spec.step("irrevocability", Consensus.irrevocability());
+            }),
+            Integer.class,
+            false);
+
+    /** Where all have the same input, its result is that input, 70,000 times. */
     static final class Bulky extends RoundProcess<Integer, String> {
         int x;
         boolean decided;
@@ -91,7 +102,7 @@ class ReplacedDiskTest {
 
                 @Override
                 public void update(Mailbox<Integer> in) {
-                    if (in.size() == n()) {
+                    if (in.isMajority()) {
                         x = in.min();
                         decided = true;
                     }
@@ -108,16 +119,7 @@ class ReplacedDiskTest {
     @Tag("medium")
     @Test
     void results_are_learned_although_a_page_of_them_exceeds_what_a_peer_is_sent_at_once() {
-        group.blueprint = new GroupDefinition<>(
-                "test",
-                3,
-                1,
-                Protocol.of(Bulky::new, spec -> {
-                    spec.property("agreement", Consensus.agreement());
-                    spec.step("irrevocability", Consensus.irrevocability());
-                }),
-                Integer.class,
-                false);
+        group.blueprint = BULKY;
         group.results = 512;
         group.start(0, 1, 2);
         LongStream.rangeClosed(1, 260).forEach(instance -> group.decide(instance, 7));
@@ -127,6 +129,43 @@ class ReplacedDiskTest {
 
         assertThat(awaitReady(0)).isLessThan(5_000);
         assertThat(group.get(0).results()).hasSize(260);
+    }
+
+    @Tag("medium")
+    @Test
+    void new_decisions_do_not_shorten_the_wait_for_a_barred_instance_that_a_peer_still_runs() {
+        group.start(0, 1, 2);
+        group.propose(1, 0, 1, 7);
+        group.run(1000);
+        replaceDisk(0);
+
+        for (int instance = 100; instance < 400; instance++) {
+            group.propose(1, 0, instance, 8);
+            group.propose(2, 0, instance, 8);
+            group.run(2);
+        }
+        group.run(2000);
+
+        assertThat(group.get(0).status().isLearning()).isTrue();
+        group.propose(2, 0, 1, 7);
+        awaitReady(0);
+        assertThat(group.get(0).results()).isNotEmpty();
+    }
+
+    @Tag("medium")
+    @Test
+    void a_member_that_was_down_fetches_short_pages_of_large_results_without_a_pause() {
+        group.blueprint = BULKY;
+        group.start(0, 1, 2);
+        group.crash(2);
+        LongStream.rangeClosed(1, 30).forEach(instance -> group.decide(instance, 7));
+        group.run(40_000);
+
+        group.start(2);
+        group.get(2).learnMissedResults();
+        group.run(1500);
+
+        assertThat(group.get(2).results()).hasSize(30);
     }
 
     @Test
