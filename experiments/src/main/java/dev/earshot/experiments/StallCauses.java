@@ -27,7 +27,8 @@ import org.jspecify.annotations.NullMarked;
  * @param burst how many messages of a link the longest kind of burst loses, on average
  * @param openLoop whether instances arrive whatever becomes of the earlier ones
  * @param change when the network changes to other delays or losses, if that time is random
- * @param crashRate how many random crashes begin in a nanosecond, in the whole group
+ * @param crashRate how many random crashes of one process begin in a nanosecond
+ * @param n the number of processes
  */
 @NullMarked
 public record StallCauses(
@@ -40,7 +41,8 @@ public record StallCauses(
         double burst,
         boolean openLoop,
         Optional<TimeRange> change,
-        double crashRate) {
+        double crashRate,
+        int n) {
     /** A time that is drawn uniformly between these, in nanoseconds. */
     public record TimeRange(long earliest, long latest) {}
 
@@ -82,12 +84,9 @@ public record StallCauses(
                         ? Optional.of(QuantityNormaliser.parse(values.apply(Key.CHANGE_AT), StallCauses::range))
                         : Optional.empty(),
                 randomTimes(values.apply(Key.CRASH), 0, "every")
-                        .mapToDouble(every -> groupSize(values) / (double) Math.max(1, every))
-                        .sum());
-    }
-
-    private static int groupSize(Function<Key, String> values) {
-        return Integer.parseInt(values.apply(Key.N).strip());
+                        .mapToDouble(every -> 1 / (double) Math.max(1, every))
+                        .sum(),
+                Integer.parseInt(values.apply(Key.N).strip()));
     }
 
     private static TimeRange range(String uniform) {

@@ -29,8 +29,11 @@ public final class PooledRuns {
 
     private double costsToRuns;
 
-    /** How many random changes of the network the runs are expected to have met, and how many random crashes. */
+    /** How many random changes of the network the runs are expected to have met. */
     private double changes;
+
+    /** The same for the random crashes of one process, and of all. */
+    private double crashesOfOne;
 
     private double crashes;
     private long longestLimit;
@@ -59,7 +62,8 @@ public final class PooledRuns {
         double length = length(measured);
         if (length > 0) {
             changes += stalls.chanceOfChange(length);
-            crashes += stalls.crashRate() * length;
+            crashesOfOne += stalls.crashRate() * length;
+            crashes += stalls.n() * stalls.crashRate() * length;
         }
         longestLimit = Math.max(longestLimit, limit);
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
@@ -120,7 +124,9 @@ public final class PooledRuns {
                 ? 0
                 : layout == 3
                         ? costsToInstances / parts.size()
-                        : Math.max(costsToRuns / parts.size(), Math.max(ofRareFault(changes), ofRareFault(crashes)));
+                        : Math.max(
+                                costsToRuns / parts.size(),
+                                Math.max(ofRareFault(changes, changes), ofRareFault(crashes, crashesOfOne)));
         return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
     }
 
@@ -130,9 +136,10 @@ public final class PooledRuns {
      * cost, one counts as the limit.
      *
      * @param expected how many of them all the runs are expected to have met
+     * @param ofEachKind the same for each kind that may have its own cost, such as the crash of one certain process
      */
-    private double ofRareFault(double expected) {
-        return expected >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * (double) longestLimit;
+    private double ofRareFault(double expected, double ofEachKind) {
+        return ofEachKind >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * (double) longestLimit;
     }
 
     /** All decisions over all the time, per second. */

@@ -136,8 +136,8 @@ class LastingFaultsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "crash: random(every 15s, lasting 10s)",
-                "crash: random(every 15s, lasting 10s); load: rate(50/s)",
+                "n: 7; crash: random(every 3s, lasting 10s)",
+                "n: 7; crash: random(every 3s, lasting 10s); load: rate(50/s)",
                 "pause: random(every 5s, lasting 50ms)",
                 "partition: random(every 1s, lasting 100ms)",
                 "change-at: uniform(0ms, 4s); later-loss: 0.2",
