@@ -93,10 +93,16 @@ record BadAssignment(String claim, int rounds, Pid process, int field, boolean c
         }
 
         /**
-         * The processes whose change alone breaks the claim. If it takes several changes, those of a set that breaks it,
-         * and from which none can be left out.
+         * The processes without whose change the claim holds, or else those whose change alone breaks it. Failing both, those
+         * of a set of changes that breaks it, and from which none can be left out.
          */
         List<Pid> guilty() {
+            List<Pid> needed = processes.stream()
+                    .filter(p -> !breakClaim(q -> !q.equals(p)))
+                    .toList();
+            if (!needed.isEmpty()) {
+                return needed;
+            }
             List<Pid> alone =
                     processes.stream().filter(p -> breakClaim(p::equals)).toList();
             if (!alone.isEmpty()) {

@@ -121,6 +121,18 @@ class RunStoryTest {
     }
 
     @Test
+    void nor_are_two_whose_changes_are_right_together() {
+        Trace run = run(
+                spec -> spec.property("turns", g -> g.count(p -> p.x == 1) == 1 && g.none(p -> p.x > 5)),
+                "turns",
+                1,
+                0,
+                5);
+
+        assertThat(RunStory.of(run)).contains("first bad assignment: p2 sets x=6 in round 1");
+    }
+
+    @Test
     void a_later_assignment_is_not_called_the_first() {
         Trace run = run(
                 spec -> {

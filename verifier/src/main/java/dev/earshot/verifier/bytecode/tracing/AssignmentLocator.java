@@ -9,7 +9,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.verifier.bytecode.classes.ClassCopies;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ public final class AssignmentLocator {
     private AssignmentLocator() {}
 
     /**
-     * The last line that changes a field of a process in the last round of the schedule; of an array or a collection, each
+     * The last line that changes a field of a process in the last round of the schedule; of an array, a collection or an object, each
      * such line. A line of another method is followed by the line of {@code update} that called it. Empty if the classes
      * cannot be copied, have no line numbers, or if the copy computes another value.
      *
@@ -114,9 +113,13 @@ public final class AssignmentLocator {
 
         /** Whether a later line can change the value without undoing what an earlier one did. */
         private static boolean hasParts(@Nullable Object value) {
-            return value instanceof Collection<?>
-                    || value instanceof Map<?, ?>
-                    || (value != null && value.getClass().isArray());
+            return !(value == null
+                    || value instanceof Number
+                    || value instanceof Boolean
+                    || value instanceof Character
+                    || value instanceof String
+                    || value instanceof Enum<?>
+                    || value instanceof Pid);
         }
 
         private static Optional<StackTraceElement> lineOfUpdate() {
