@@ -160,7 +160,7 @@ class ExperimentTest {
         Ran many = Ran.in(folder, quick("--set", "repetitions=6", "--set", "instances=100", "--out", "many"));
 
         assertThat(few.out())
-                .contains("  runs  decided  latency mean [95 %], ms  p50  p90  p99  p99.9  max  rounds ")
+                .contains("  runs  decided  latency mean [95 %], ms  p50  p90  p99  p99.9  max  median rounds ")
                 .contains("  2     100 %    20 [20, 20]              20*  20*  20*  20*    20   4 ");
         assertThat(many.out()).contains("  6     100 %    20 [20, 20]              20   20   20*  20*    20   4 ");
 
