@@ -61,6 +61,41 @@ class RetryWindowTest {
         }
     }
 
+    private static long mostUndecidedFromTheSecondMinute(LoadedGroup<?> group, double rate) {
+        group.load(rate);
+        long most = 0;
+        for (int second = 60; second <= 600; second += 10) {
+            group.runUntil(second);
+            most = Math.max(most, group.undecided());
+        }
+        return most;
+    }
+
+    @Tag("medium")
+    @Test
+    void a_member_that_is_slower_than_the_load_does_not_hold_the_others_for_good() {
+        LoadedGroup<?> group = LoadedGroup.of(setting(
+                "OneThirdRule",
+                4,
+                "compute: 2ms + p3 20ms",
+                "delay: 300ms",
+                "partition: p0 | p1 | p2 | p3@10s..15s",
+                "rules: 0.7"));
+
+        // the load of fifteen seconds
+        assertThat(mostUndecidedFromTheSecondMinute(group, 14.3)).isLessThan(215);
+    }
+
+    @Tag("medium")
+    @Test
+    void trials_do_not_take_a_growing_queue_for_the_network() {
+        LoadedGroup<?> group = LoadedGroup.of(
+                setting("Paxos", 3, "compute: 10ms", "delay: 150ms", "partition: p0 | p1 | p2@10s..25s", "rules: 0.7"));
+
+        // the load of thirty seconds, twice the outage
+        assertThat(mostUndecidedFromTheSecondMinute(group, 14)).isLessThan(420);
+    }
+
     private static long messagesInTheSecondMinuteOfAnOutage(double rate) {
         LoadedGroup<?> group = LoadedGroup.of(setting("LastVoting", 3, "partition: p0 | p1 | p2", "rules: 0.7"));
         group.load(rate);

@@ -43,9 +43,13 @@ final class GrowthTrial {
         return decisionsLeft == 0 && (pauses == 1 || (now - endedAt) / pauses > pause);
     }
 
-    /** It begins while the group runs so many instances, unless the round trips have just risen. */
-    void begin(int running, BooleanSupplier hasQueue) {
-        roundTrips.takeAsUnloaded();
+    /**
+     * It begins while the group runs so many instances, unless the round trips have just risen.
+     *
+     * @param largestTimeout no round could wait for a network whose round trips are much longer, so those are queues
+     */
+    void begin(int running, long largestTimeout, BooleanSupplier hasQueue) {
+        roundTrips.takeAsUnloaded(largestTimeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : 2 * largestTimeout);
         if (hasQueue.getAsBoolean()) {
             roundTrips.undoUnloaded();
         } else {

@@ -178,6 +178,18 @@ public final class RoundTrips {
         return Optional.ofNullable(most == null ? quickest : most);
     }
 
+    /** The longest standing queue of the members that make the quickest majority with this one, as measured lately. */
+    long queueOfMajority(long lately, long now) {
+        long[] queues = Arrays.stream(peers)
+                .filter(peer -> peer.sampledAt != NONE
+                        && now - peer.sampledAt <= lately + peer.roundTrip().longest() + SPACING)
+                .mapToLong(peer -> peer.roundTrip().standing())
+                .sorted()
+                .toArray();
+        int needed = peers.length / 2;
+        return needed == 0 || queues.length < needed ? Long.MAX_VALUE : queues[needed - 1];
+    }
+
     /** An outage has emptied the queues, and may end on a slower network. */
     void outageBegins() {
         for (Peer peer : peers) {
@@ -192,11 +204,12 @@ public final class RoundTrips {
         }
     }
 
-    /** The least mean of the recent round trips has no queue of the group's making. */
-    void takeAsUnloaded() {
+    /** The least mean of the recent round trips has no queue of the group's making, unless it exceeds this time. */
+    void takeAsUnloaded(long longest) {
         for (Peer peer : peers) {
             peer.unloadedBefore = peer.unloaded;
-            peer.unloaded = Math.max(peer.unloaded, Math.min(peer.recentLeastSum, peer.sum) / SAMPLES);
+            long recent = Math.min(peer.recentLeastSum, peer.sum) / SAMPLES;
+            peer.unloaded = recent > longest ? peer.unloaded : Math.max(peer.unloaded, recent);
         }
     }
 

@@ -101,7 +101,11 @@ public final class WindowSize {
     }
 
     private Optional<RoundTrip> roundTrip(long instanceNanos, long now) {
-        return roundTrips.mostQueued(instanceNanos, sparesLaggards ? Long.MAX_VALUE : 2 * instanceNanos, now);
+        // instances that wait for a laggard take long, so their time alone does not show who is needed
+        long longestQueue = sparesLaggards
+                ? Long.MAX_VALUE
+                : Math.min(2 * instanceNanos, Math.max(largestTimeout, roundTrips.queueOfMajority(instanceNanos, now)));
+        return roundTrips.mostQueued(instanceNanos, longestQueue, now);
     }
 
     /** On a slow network, delays vary by more than a short queue takes. */
@@ -144,10 +148,10 @@ public final class WindowSize {
                 || trip.longest() - trip.least() > VERY_LONG * firstTimeout;
     }
 
-    /** Whether the members that instances need have queues that could make a first timeout run out. */
+    /** Whether any member has a queue that could make a first timeout run out. The next bound would spare a laggard anew. */
     public boolean isOverloaded(long now) {
         return roundTrips
-                .mostQueued(stay, 2 * stay, now)
+                .mostQueued(stay, Long.MAX_VALUE, now)
                 .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
                 .isPresent();
     }
@@ -301,7 +305,7 @@ public final class WindowSize {
             leastBacklog = Math.min(leastBacklog, backlog);
             // a real queue that is doubled costs capacity, so the backlog must have grown by a period's decisions
             if (backlog - leastBacklog > decisions && isHeldBack(now) && trial.isDue(REVIEW * firstTimeout, now)) {
-                trial.begin(Math.max(places(), running.getAsInt()), () -> isHeldBack(now));
+                trial.begin(Math.max(places(), running.getAsInt()), largestTimeout, () -> isHeldBack(now));
             }
         }
         roundTrips.forgetRecent();
