@@ -71,12 +71,12 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
      * Does the work, which Ctrl-C cancels. Signs of progress begin only then, so that whoever sees one can interrupt.
      */
     <T> T during(Runnable cancel, Interruption.Work<T> work) throws InterruptedException {
-        Runnable onClearLine = () -> {
+        Runnable clearAndCancel = () -> {
             beat.shutdownNow();
             progress.close();
             cancel.run();
         };
-        return Interruption.possible(onClearLine, () -> {
+        return Interruption.possible(clearAndCancel, () -> {
             beat.scheduleAtFixedRate(this::still, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
             return work.get();
         });
