@@ -52,5 +52,6 @@ open module dev.earshot.runtime {
             dev.earshot.experiments;
     exports dev.earshot.runtime.text to
             dev.earshot.cli,
-            dev.earshot.experiments;
+            dev.earshot.experiments,
+            dev.earshot.log;
 }

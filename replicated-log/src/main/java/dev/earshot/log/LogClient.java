@@ -18,6 +18,7 @@ import dev.earshot.log.shell.LoopTask;
 import dev.earshot.log.shell.RequestByteBudget;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.text.DurationText;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.tls.Tls;
 import java.nio.charset.StandardCharsets;
@@ -349,7 +350,8 @@ public final class LogClient implements AutoCloseable {
         /** Calls fail after this time without an answer: from 1 ms to 365 days, and 30 s by default. */
         public Builder patience(Duration patience) {
             if (patience.compareTo(Duration.ofMillis(1)) < 0 || patience.compareTo(Duration.ofDays(365)) > 0) {
-                throw new IllegalArgumentException("the patience is " + patience + "; give from 1 ms to 365 days");
+                throw new IllegalArgumentException(
+                        "the patience is " + DurationText.of(patience) + "; give from 1 ms to 365 days");
             }
             this.patience = patience;
             return this;

@@ -15,6 +15,7 @@ import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
+import dev.earshot.runtime.text.DurationText;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.tls.Tls;
 import dev.earshot.runtime.wire.Endpoint;
@@ -152,7 +153,7 @@ public final class LogHost implements AutoCloseable {
         private static Duration within(String setting, Duration value, Duration most, String mostInWords) {
             Objects.requireNonNull(value, setting);
             boolean fits = value.compareTo(Duration.ofMillis(10)) >= 0 && value.compareTo(most) <= 0;
-            require(fits, setting, value, "from 10 ms to " + mostInWords);
+            require(fits, setting, DurationText.of(value), "from 10 ms to " + mostInWords);
             return value;
         }
 

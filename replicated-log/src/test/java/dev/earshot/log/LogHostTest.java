@@ -243,7 +243,7 @@ class LogHostTest {
 
     @Test
     void bad_settings_and_names_are_refused_with_what_is_allowed() {
-        assertIllegal(() -> builder().timeout(Duration.ZERO), "timeout is PT0S; it must be from 10 ms to 1 hour");
+        assertIllegal(() -> builder().timeout(Duration.ZERO), "timeout is 0s; it must be from 10 ms to 1 hour");
         assertIllegal(() -> builder().patience(Duration.ofDays(366)), "it must be from 10 ms to 365 days");
         assertIllegal(() -> builder().clockDrift(Double.NaN), "clockDrift is NaN; it must be from 0 to 0.5");
         assertIllegal(() -> builder().snapshotBytes(0), "snapshotBytes is 0; it must be positive");

@@ -9,6 +9,7 @@ import dev.earshot.runtime.member.SerialisingTransport;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
@@ -80,7 +81,8 @@ public final class GroupBuilder<I, O> {
      */
     public GroupBuilder<I, O> suspectAfter(Duration silence) {
         if (silence.isNegative()) {
-            throw new IllegalArgumentException("suspectAfter = " + silence + "; expected zero or longer");
+            throw new IllegalArgumentException(
+                    "suspectAfter = " + DurationText.of(silence) + "; expected zero or longer");
         }
         suspectAfter = silence;
         return this;

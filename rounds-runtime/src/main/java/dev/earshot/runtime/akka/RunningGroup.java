@@ -8,6 +8,7 @@ import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
+import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -103,7 +104,8 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
 
     CompletionStage<Decisions<O>> propose(List<?> inputs, Duration within) {
         if (within.isNegative() || within.isZero()) {
-            throw new IllegalArgumentException("within = " + within + "; a deadline is longer than zero");
+            throw new IllegalArgumentException(
+                    "within = " + DurationText.of(within) + "; a deadline is longer than zero");
         }
         synchronized (proposing) {
             CompletionStage<Decisions<O>> stage = propose(last + 1, inputs);

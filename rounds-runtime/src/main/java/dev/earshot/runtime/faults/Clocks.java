@@ -1,5 +1,6 @@
 package dev.earshot.runtime.faults;
 
+import dev.earshot.runtime.text.DurationText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -59,7 +60,8 @@ public final class Clocks {
      */
     public Clocks withComputing(int process, Duration each) {
         if (each.isNegative()) {
-            throw new IllegalArgumentException("p" + process + " computes for " + each + "; expected no negative time");
+            throw new IllegalArgumentException(
+                    "p" + process + " computes for " + DurationText.of(each) + "; expected no negative time");
         }
         long[] copy = computing.clone();
         copy[process] = each.toNanos();

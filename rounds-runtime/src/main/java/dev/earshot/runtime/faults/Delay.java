@@ -1,6 +1,7 @@
 package dev.earshot.runtime.faults;
 
 import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.text.DurationText;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -35,8 +36,8 @@ public interface Delay {
     /** A minimum plus an exponentially distributed part with this mean: most are quick, some are very late. */
     static Delay exponential(Duration least, Duration mean) {
         if (least.isNegative() || mean.isNegative()) {
-            throw new IllegalArgumentException(
-                    "delays from " + least + " with a mean of " + mean + " more; neither may be negative");
+            throw new IllegalArgumentException("delays from " + DurationText.of(least) + " with a mean of "
+                    + DurationText.of(mean) + " more; neither may be negative");
         }
         long from = least.toNanos();
         double scale = mean.toNanos();
@@ -116,8 +117,8 @@ public interface Delay {
 
     private static void requireNormal(Duration mean, Duration deviation) {
         if (mean.isNegative() || deviation.isNegative()) {
-            throw new IllegalArgumentException(
-                    "delays with mean " + mean + " and deviation " + deviation + "; neither may be negative");
+            throw new IllegalArgumentException("delays with mean " + DurationText.of(mean) + " and deviation "
+                    + DurationText.of(deviation) + "; neither may be negative");
         }
     }
 

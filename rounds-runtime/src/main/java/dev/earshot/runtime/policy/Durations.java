@@ -1,24 +1,16 @@
 package dev.earshot.runtime.policy;
 
+import dev.earshot.runtime.text.DurationText;
 import java.time.Duration;
 import java.util.Locale;
 
 /** Times and numbers in the notation of policies. */
 final class Durations {
-    private static final String[] UNITS = {"s", "ms", "us"};
-    private static final long[] NANOS = {1_000_000_000, 1_000_000, 1_000};
-
     private Durations() {}
 
     /** A time in the largest unit of which it is a whole number, as in {@code 5ms}. */
     static String text(Duration time) {
-        long nanos = time.toNanos();
-        for (int i = 0; i < UNITS.length; i++) {
-            if (nanos % NANOS[i] == 0) {
-                return nanos / NANOS[i] + UNITS[i];
-            }
-        }
-        return nanos + "ns";
+        return DurationText.of(time);
     }
 
     /** A number, without a fraction if it has none. */

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.policy;
 
 import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.text.DurationText;
 import java.time.Duration;
 
 /**
@@ -106,11 +107,12 @@ public interface TimeoutPolicy {
     /** Nanoseconds of a duration that is a timeout. */
     static long nanos(String name, Duration duration) {
         if (duration.isNegative() || duration.isZero()) {
-            throw new IllegalArgumentException(name + " = " + duration + "; a timeout is longer than zero");
+            throw new IllegalArgumentException(
+                    name + " = " + DurationText.of(duration) + "; a timeout must be longer than zero");
         }
         if (duration.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(
-                    name + " = " + duration + "; a timeout is at most " + LONGEST.toDays() + " days; or say never");
+            throw new IllegalArgumentException(name + " = " + DurationText.of(duration) + "; a timeout is at most "
+                    + LONGEST.toDays() + " days; or say never");
         }
         return duration.toNanos();
     }

@@ -12,6 +12,7 @@ import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
@@ -183,7 +184,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     public void suspectAfter(Duration silent) {
         if (silent.isNegative()) {
             throw new IllegalArgumentException(
-                    "the time until a process is suspected must not be negative, but is " + silent);
+                    "the time until a process is suspected must not be negative, but is " + DurationText.of(silent));
         }
         silence = new SimulatedFailureDetector(n, silent.toNanos());
         silenceDue = now;

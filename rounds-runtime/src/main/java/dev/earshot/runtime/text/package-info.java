@@ -1,4 +1,4 @@
-/** Text as users write it: files as editors and spreadsheets save them, paths, and errors in a notation. */
+/** Text as users write it: files as editors and spreadsheets save them, paths, times, and errors in a notation. */
 @NullMarked
 package dev.earshot.runtime.text;
 

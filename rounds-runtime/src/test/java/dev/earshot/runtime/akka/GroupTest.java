@@ -766,7 +766,7 @@ class GroupTest {
                     .isEqualTo(4);
             assertThatThrownBy(() -> group.propose(List.of(4, 4, 4), Duration.ZERO))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("within = PT0S; a deadline is longer than zero");
+                    .hasMessage("within = 0s; a deadline is longer than zero");
         }
     }
 

@@ -88,6 +88,6 @@ class FaultsTest {
         assertThatThrownBy(() -> Delay.uniform(Duration.ofNanos(2), Duration.ofNanos(1)))
                 .hasMessage("the least delay must be between 0 and the greatest");
         assertThatThrownBy(() -> Delay.exponential(Duration.ZERO, Duration.ofNanos(-1)))
-                .hasMessage("delays from PT0S with a mean of PT-0.000000001S more; neither may be negative");
+                .hasMessage("delays from 0s with a mean of -1ns more; neither may be negative");
     }
 }

@@ -60,11 +60,11 @@ class PoliciesTest {
         assertThatThrownBy(() -> Policies.timeout("chen(window 0, margin 5ms, most 1s)"))
                 .hasMessage("expected a whole number of at least 1, but got '0'");
         assertThatThrownBy(() -> Policies.timeout("linear(5ms, step 0ms, cap 1s)"))
-                .hasMessage("step = PT0S; a timeout is longer than zero");
+                .hasMessage("step = 0s; a timeout must be longer than zero");
         assertThatThrownBy(() -> Policies.timeout("999999999999m"))
                 .hasMessageContaining("a timeout is at most 365 days; or say never");
         assertThatThrownBy(() -> Policies.timeout("backoff(5ms, factor 2, cap 999999999999m)"))
-                .hasMessageContaining("cap = PT");
+                .hasMessageContaining("cap = 9223372036s");
         assertThatThrownBy(() -> Policies.timeout("5 apples")).hasMessageContaining("'5 apples' is not a time");
         assertThatThrownBy(() -> Policies.closing("more-than(3/3)"))
                 .hasMessage("more than 3/3; expected a fraction from 0 to below 1");

@@ -65,7 +65,7 @@ class TimeoutsTest {
     @Test
     void timeouts_that_make_no_sense_are_refused() {
         assertThatThrownBy(() -> TimeoutPolicy.fixed(Duration.ZERO))
-                .hasMessage("timeout = PT0S; a timeout is longer than zero");
+                .hasMessage("timeout = 0s; a timeout must be longer than zero");
         assertThatThrownBy(() -> TimeoutPolicy.backoff(MS, 0.5, MS))
                 .hasMessage("factor = 0.5; a back-off multiplies by at least 1");
         assertThatThrownBy(() -> TimeoutPolicy.backoff(MS, Double.NaN, MS)).hasMessageContaining("factor = NaN");
