@@ -5,6 +5,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
@@ -204,6 +205,9 @@ final class ReachableStateSamples {
         private final Protocol<P> protocol;
         private final int n;
         private final int rounds;
+        /** The protocol with the claims that uniform runs check. */
+        private Protocol<P> watched;
+
         private @Nullable GuidedRuns<P> guided;
         private final int[] outline = grammar.outline();
         private long shape;
@@ -215,6 +219,7 @@ final class ReachableStateSamples {
 
         Source(Protocol<P> protocol, int n, int rounds) {
             this.protocol = protocol;
+            this.watched = protocol;
             this.n = n;
             this.rounds = rounds;
         }
@@ -241,15 +246,36 @@ final class ReachableStateSamples {
         }
 
         private void uniform() {
-            if (Sampler.of(protocol, n)
+            if (!breaksClaim(watched)) {
+                return;
+            }
+            Set<String> unasked = unasked(watched.spec());
+            if (unasked.isEmpty()) {
+                throw new Refuted();
+            }
+            // a false claim that is not to be proved is no reason to stop
+            watched = protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !unasked.contains(name)));
+            uniform();
+        }
+
+        private boolean breaksClaim(Protocol<P> sampled) {
+            return Sampler.of(sampled, n)
                     .partitionEvery(0)
                     .values(VALUES)
                     .seed(seed)
                     .sample(done -> 5 * left > 4 * size(), this::observe)
                     .failure()
-                    .isPresent()) {
-                throw new Refuted();
-            }
+                    .isPresent();
+        }
+
+        /** The claims and terminations that the system leaves out. */
+        private Set<String> unasked(Spec<P> spec) {
+            Set<String> names = new HashSet<>();
+            spec.claims().forEach(claim -> names.add(claim.name()));
+            spec.terminations().forEach(phases -> names.add(phases.name()));
+            system.claims().forEach(claim -> names.remove(claim.name()));
+            system.terminations().forEach(chain -> names.remove(chain.name()));
+            return names;
         }
 
         private void guided() {
