@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.types.TypeResolver;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * Writes and reads the messages and results of one algorithm. The message types that its rounds declare determine the
@@ -16,7 +17,11 @@ public final class MessageCodec {
     private final ValueCodec output;
     private final RoundOrder order;
 
-    private MessageCodec(ValueCodec[] rounds, ValueCodec output, RoundOrder order) {
+    /** By round, the method that has made its messages. It has returned when one of them is refused. */
+    private final IntFunction<String> senders;
+
+    private MessageCodec(ValueCodec[] rounds, ValueCodec output, RoundOrder order, IntFunction<String> senders) {
+        this.senders = senders;
         this.order = order;
         this.rounds = rounds;
         this.output = output;
@@ -33,7 +38,11 @@ public final class MessageCodec {
         ValueCodec[] rounds = ProtocolStructure.messages(protocol, scope).stream()
                 .map(codecs::of)
                 .toArray(ValueCodec[]::new);
-        return new MessageCodec(rounds, codecs.of(scope.output()), protocol.roundOrder());
+        return new MessageCodec(
+                rounds,
+                codecs.of(scope.output()),
+                protocol.roundOrder(),
+                round -> protocol.name() + "." + protocol.roundName(round) + ".send");
     }
 
     /** The same, with integers for a type parameter, as {@link dev.earshot.specs.lockstep.Inputs} has it. */
@@ -43,7 +52,11 @@ public final class MessageCodec {
 
     /** Writes a message of the round with this number. */
     public void write(int round, Object message, ByteWriter out) {
-        rounds[order.place(round)].write(message, out);
+        try {
+            rounds[order.place(round)].write(message, out);
+        } catch (ProtocolException e) {
+            throw new ProtocolException(senders.apply(round) + ": " + e.getMessage(), e);
+        }
     }
 
     /**

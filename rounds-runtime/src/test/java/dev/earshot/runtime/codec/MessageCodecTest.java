@@ -190,6 +190,6 @@ class MessageCodecTest {
 
         assertThatThrownBy(() -> written(message))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("Box.content() returns null in a message");
+                .hasMessageMatching("\\w+\\.\\w+\\.send: .*Box.content\\(\\) returns null in a message.*");
     }
 }
