@@ -39,8 +39,9 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
     /**
      * The process took a result that it was told. It ends next, as {@link End#LEARNED}.
      *
-     * @since 0.7.0
+     * @hidden
      */
+    @Internal
     default void learned(Pid p, Object value) {}
 
     /**

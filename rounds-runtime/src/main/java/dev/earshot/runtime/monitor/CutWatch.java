@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -255,6 +256,12 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         });
     }
 
+    /**
+     * Keeps a result that the process was told.
+     *
+     * @hidden
+     */
+    @Internal
     @Override
     public synchronized void learned(Pid p, Object value) {
         told.learned(p, value);
@@ -324,7 +331,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
             try {
                 cut.step(heard);
                 executed.forEach(this::compare);
-                failures();
+                failures(executed.keySet());
                 if (!over) {
                     cut.checkOutputs();
                     facts.round(cut, heard, executed.values());
@@ -358,10 +365,14 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         }
     }
 
-    /** A process that threw in this round of the run must also have thrown in lock-step. */
-    private void failures() {
+    /**
+     * A process that threw in this round of the run must also have thrown in lock-step.
+     *
+     * @param closed the processes that closed this round; if one of them has thrown, that was in the next
+     */
+    private void failures(Set<Pid> closed) {
         for (Pid p : PidSet.all(cut.n())) {
-            Failed it = ahead.takeFailure(p);
+            Failed it = closed.contains(p) ? null : ahead.takeFailure(p);
             if (it != null && it.isOfCode() && !over) {
                 differs(p, it.cause().getMessage() + " in the run, and does not when it is executed again", null);
             }

@@ -113,6 +113,12 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
         lines.get(p.index()).output = new RunRecord.Result(round, value);
     }
 
+    /**
+     * Keeps a result that the process was told.
+     *
+     * @hidden
+     */
+    @Internal
     @Override
     public synchronized void learned(Pid p, Object value) {
         lines.get(p.index()).told = value;
