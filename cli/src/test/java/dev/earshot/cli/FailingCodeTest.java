@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,5 +202,40 @@ class FailingCodeTest {
             }
         }
         softly.assertAll();
+    }
+
+    /** The coordinator closes the first round last, after the others have thrown in the second. */
+    @Tag("medium")
+    @Test
+    void a_null_message_is_blamed_on_its_line_and_not_on_chance() throws IOException {
+        Path own = Files.createDirectories(folder.resolve("null"));
+        Path compiled = Javac.compiled(own, "Empty", """
+                import dev.earshot.specs.*;
+                import java.util.*;
+                public final class Empty extends CoordinatedProcess<Integer, Integer> {
+                    Integer vote;
+                    protected void init(Integer input) {}
+                    protected List<Round<?>> rounds() { return List.of(new Collect(), new Propose()); }
+                    final class Collect extends ToCoordinator<Integer> {
+                        public void send(Outbox<Integer> out) { out.send(coord(), 1); }
+                        public void update(Mailbox<Integer> in) { vote = in.isMajority() ? in.any() : null; }
+                    }
+                    final class Propose extends FromCoordinator<Integer> {
+                        public void send(Outbox<Integer> out) { out.broadcast(vote); }
+                        public void update(Mailbox<Integer> in) {}
+                    }
+                    static final class Claims implements Specification<Empty> {
+                        public void specify(Spec<Empty> spec) { spec.property("agreement", Consensus.agreement()); }
+                    }
+                }
+                """);
+
+        for (String command : List.of("sample", "explore", "simulate")) {
+            Ran ran = Ran.in(own, command, "Empty", "--n", "3", "--classpath", compiled.toString());
+
+            assertThat(ran.out())
+                    .as(command)
+                    .contains("REFUTED  Empty.definedness", "send nothing, or an empty Optional   Empty.java:12\n");
+        }
     }
 }

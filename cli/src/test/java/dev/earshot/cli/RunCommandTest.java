@@ -250,7 +250,7 @@ class RunCommandTest {
         assertThat(ran.out())
                 .startsWith(
                         "REFUTED  MajorityVote.definedness   n=3, 1 round, executed\n  MajorityVote.Vote.update of p")
-                .contains(" in round 1 threw ArithmeticException: / by zero\n")
+                .contains(" in round 1 threw ArithmeticException: / by zero   MajorityVote.java:42\n")
                 .contains(
                         "\n  replay:  ./earshot replay target/earshot/run-MajorityVote-definedness.itf.json --classpath classes\n");
         assertThat(ran.exit()).isEqualTo(1);

@@ -81,7 +81,8 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
     private String withoutAdvice(String parameters, String how, String story, String table) {
         Violation violation = violation();
         String done = violation.isIndeterminate() ? "in a run" : how;
-        String place = violation.place();
+        String place =
+                violation.place().isEmpty() ? RunStory.placeOfException(trace).orElse("") : violation.place();
         String outside = Assumed.broken(protocol, trace.schedule())
                 .map(broken -> "  note: " + broken + Assumed.CONSEQUENCE + "\n")
                 .orElse("");

@@ -37,7 +37,7 @@ record VerifyOutput(List<String> passing, List<String> failing, List<String> res
                 .map(line -> line.substring(Reports.FAILED.length()))
                 .toList();
         int firstFailure = end;
-        while (end > 0 && lines.get(end - 1).startsWith(ClosingSentence.PROVED)) {
+        while (end > 0 && isClosingSentence(lines.get(end - 1))) {
             end--;
         }
         List<String> closing = new ArrayList<>(lines.subList(end, firstFailure));
@@ -60,6 +60,10 @@ record VerifyOutput(List<String> passing, List<String> failing, List<String> res
     /** Whether the line of a report warns of a round that can close too early. */
     static boolean isWarning(String line) {
         return line.startsWith(LivenessRequirements.Warning.PREFIX);
+    }
+
+    private static boolean isClosingSentence(String line) {
+        return line.startsWith(ClosingSentence.PROVED) || line.startsWith(ClosingSentence.REACHED);
     }
 
     private static boolean isNamed(String protocol, List<String> failures) {

@@ -155,7 +155,8 @@ class VerifyMojoTest {
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoFailureException.class)
                 .hasMessageStartingWith(
-                        "a claim is refuted by an executed run: MajorityVote.agreement (MajorityVote.java:52) is REFUTED n=3");
+                        "a claim is refuted by an executed run: MajorityVote.agreement (MajorityVote.java:52) is REFUTED n=3,"
+                                + " first bad assignment at MajorityVote.java:42");
         assertThat(log).hasSizeLessThan(60).last().asString().startsWith("error: FAILED  MajorityVote.agreement ");
         assertThat(log)
                 .contains("error:   replay:  " + script + " replay "

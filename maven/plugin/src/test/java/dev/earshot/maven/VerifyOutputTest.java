@@ -47,4 +47,11 @@ class VerifyOutputTest {
     void a_command_that_ends_early_has_no_failure_to_name() {
         assertThat(VerifyOutput.of("")).isEqualTo(new VerifyOutput(List.of(), List.of(), List.of(), List.of()));
     }
+
+    @Test
+    void the_sentence_on_reachable_claims_belongs_to_the_result() {
+        VerifyOutput printed = VerifyOutput.of("REACHED n=1\n\nREACHED  Vote: decides\nRESULT reached=1\n");
+
+        assertThat(printed.result()).containsExactly("REACHED  Vote: decides", "RESULT reached=1");
+    }
 }

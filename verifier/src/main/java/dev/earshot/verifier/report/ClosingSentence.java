@@ -30,6 +30,9 @@ public final class ClosingSentence {
     /** What the sentence begins with. */
     public static final String PROVED = "PROVED  ";
 
+    /** The same where the author claims only that some states are reachable. */
+    public static final String REACHED = "REACHED  ";
+
     /** Where an author states only invariants, up to so many are named. */
     private static final int NAMED_INVARIANTS = 4;
 
@@ -37,13 +40,29 @@ public final class ClosingSentence {
 
     private ClosingSentence() {}
 
-    /** The sentence, without a newline; empty unless all claims hold, and one of them is proved. */
+    /** The sentence, without a newline; empty unless all claims hold, and one of them is proved or reached. */
     public static Optional<String> of(Report report) {
+        return report.exitCode() == 0 ? ofReached(report).or(() -> ofProved(report)) : Optional.empty();
+    }
+
+    private static Optional<String> ofReached(Report report) {
+        List<ClaimReport> stated = ClaimList.stated(report).stream()
+                .filter(claim -> !ClaimList.isPremise(claim))
+                .toList();
+        if (stated.isEmpty() || !stated.stream().allMatch(claim -> claim.kind().equals("reachable"))) {
+            return Optional.empty();
+        }
+        return Optional.of(REACHED + report.protocol() + ": "
+                + stated.stream().map(ClosingSentence::name).collect(Collectors.joining(", "))
+                + "; no property or invariant was verified");
+    }
+
+    private static Optional<String> ofProved(Report report) {
         List<ClaimReport> proved = report.claims().stream()
                 // of an assumption it is mostly shown only that it can be met
                 .filter(claim -> claim.verdict() instanceof Verdict.Proved && !ClaimList.isPremise(claim))
                 .toList();
-        if (report.exitCode() != 0 || proved.isEmpty()) {
+        if (proved.isEmpty()) {
             return Optional.empty();
         }
         List<ClaimReport> stated =

@@ -62,33 +62,42 @@ public final class RunStory {
 
     /** None for a run that breaks nothing, that cannot be executed again, or that was observed on a network. */
     static List<String> sentences(Trace trace) {
+        return story(trace).map(story -> story.sentences()).orElse(List.of());
+    }
+
+    /** The place of the first bad assignment, if the {@link #sentences} name one. */
+    static Optional<String> placeOfBadAssignment(Trace trace) {
+        return story(trace).flatMap(story -> story.firstBad(story.lastBad()).map(story::place));
+    }
+
+    /** The line of the author's code at which the run throws; empty if it does not. */
+    public static Optional<String> placeOfException(Trace trace) {
+        return trace.violation()
+                .filter(violation -> violation.claim().equals(Violation.DEFINEDNESS))
+                .flatMap(any -> ThrowingLine.of(trace))
+                .map(Place::toString);
+    }
+
+    private static Optional<RunStory> story(Trace trace) {
         if (trace.protocol().isEmpty()
                 || trace.violation().filter(it -> !it.isIndeterminate()).isEmpty()
                 || trace.schedule().rounds().stream().anyMatch(HeardOfSets::isObserved)) {
-            return List.of();
+            return Optional.empty();
         }
         RunStory story =
                 new RunStory(trace, trace.protocol().get(), trace.violation().orElseThrow());
-        return story.run.source() == RunView.Source.STATES_ONLY ? List.of() : story.sentences();
+        return story.run.source() == RunView.Source.STATES_ONLY ? Optional.empty() : Optional.of(story);
     }
 
     private List<String> sentences() {
-        Schedule schedule = trace.schedule();
-        Optional<BadAssignment> last = BadAssignment.of(protocol, schedule, violation);
+        Optional<BadAssignment> last = lastBad();
         List<String> sentences = new ArrayList<>();
         if (last.filter(BadAssignment::changesOutput).isPresent()) {
             sentences.add(outputs(last.get()));
         } else if (ConsensusClaims.isGoalOfAllDeciding(protocol.spec(), violation.claim())) {
             sentences.add(undecided());
         }
-        Optional<Violation> earliest = EarliestViolation.of(trace);
-        boolean isBrokenBefore = earliest.filter(
-                        first -> first.round() < schedule.rounds().size())
-                .isPresent();
-        earliest.flatMap(first -> BadAssignment.of(protocol, schedule.first(first.round()), first))
-                .or(() -> isBrokenBefore ? Optional.empty() : last)
-                .map(this::assignment)
-                .ifPresent(sentences::add);
+        firstBad(last).map(this::assignment).ifPresent(sentences::add);
         liars().ifPresent(sentences::add);
         unshownFields().ifPresent(sentences::add);
         if (ConsensusClaims.lemmas(protocol.spec()).contains(violation.claim())) {
@@ -96,6 +105,20 @@ public final class RunStory {
             sentences.add("if the algorithm holds other values, state the claims of Consensus one by one");
         }
         return sentences;
+    }
+
+    private Optional<BadAssignment> lastBad() {
+        return BadAssignment.of(protocol, trace.schedule(), violation);
+    }
+
+    private Optional<BadAssignment> firstBad(Optional<BadAssignment> last) {
+        Schedule schedule = trace.schedule();
+        Optional<Violation> earliest = EarliestViolation.of(trace);
+        boolean isBrokenBefore = earliest.filter(
+                        first -> first.round() < schedule.rounds().size())
+                .isPresent();
+        return earliest.flatMap(first -> BadAssignment.of(protocol, schedule.first(first.round()), first))
+                .or(() -> isBrokenBefore ? Optional.empty() : last);
     }
 
     /** The outputs of the claim's witnesses; without witnesses, of one process for each output. The earliest is first. */
@@ -156,13 +179,16 @@ public final class RunStory {
     private String assignment(BadAssignment bad) {
         RunStep step = run.steps().get(bad.rounds());
         String value = step.cells().get(bad.process().index()).values().get(bad.field());
+        return "first bad assignment: " + bad.process() + " sets "
+                + run.fields().get(bad.field()) + "=" + value + " " + when(step) + "   " + place(bad);
+    }
+
+    private String place(BadAssignment bad) {
         List<Place> lines = VerificationBackend.load()
                 .linesOfAssignment(protocol, trace.schedule().first(bad.rounds()), bad.process(), bad.field());
-        String place = lines.isEmpty()
-                ? step.name() + ".update"
+        return lines.isEmpty()
+                ? run.steps().get(bad.rounds()).name() + ".update"
                 : lines.stream().map(Place::toString).collect(Collectors.joining(", "));
-        return "first bad assignment: " + bad.process() + " sets "
-                + run.fields().get(bad.field()) + "=" + value + " " + when(step) + "   " + place;
     }
 
     /** As in {@code p0 lies in rounds 1 and 3; p1 and p2 lie in round 2}. */

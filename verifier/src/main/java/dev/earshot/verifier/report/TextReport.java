@@ -145,8 +145,16 @@ final class TextReport {
                 .count();
         long open = causes.causes().size() + causes.consequences().size() - 1 - refuted;
         return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
-                + cause.verdict().strength()
+                + cause.verdict().strength() + badAssignment(cause.verdict())
                 + others(refuted, "refuted") + others(open, "not proved");
+    }
+
+    private static String badAssignment(Verdict verdict) {
+        return verdict instanceof Verdict.Refuted refuted
+                ? RunStory.placeOfBadAssignment(refuted.trace())
+                        .map(place -> ", first bad assignment at " + place)
+                        .orElse("")
+                : "";
     }
 
     private static String others(long count, String state) {

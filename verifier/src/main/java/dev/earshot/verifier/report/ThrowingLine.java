@@ -9,7 +9,6 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Place;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,16 +25,27 @@ final class ThrowingLine {
      * @param otherwise for an exception that Earshot throws after that code has returned
      */
     static Optional<Place> of(Trace run, Place otherwise) {
+        return stack(run).map(stack -> authorsLine(stack).orElse(otherwise));
+    }
+
+    /** The same, and empty if that code is not on the stack. */
+    static Optional<Place> of(Trace run) {
+        return stack(run).flatMap(ThrowingLine::authorsLine);
+    }
+
+    private static Optional<List<StackTraceElement>> stack(Trace run) {
         return run.protocol()
                 .map(protocol -> thrown(protocol, run.schedule()))
-                .map(Throwable::getStackTrace)
-                .filter(stack -> stack.length > 0)
-                .map(stack -> Stream.of(stack)
-                        .takeWhile(frame -> !frame.getClassName().equals(ThrowingLine.class.getName()))
-                        .filter(frame -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
-                        .findFirst()
-                        .map(Place::of)
-                        .orElse(otherwise));
+                .map(thrown -> List.of(thrown.getStackTrace()))
+                .filter(stack -> !stack.isEmpty());
+    }
+
+    private static Optional<Place> authorsLine(List<StackTraceElement> stack) {
+        return stack.stream()
+                .takeWhile(frame -> !frame.getClassName().equals(ThrowingLine.class.getName()))
+                .filter(frame -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
+                .findFirst()
+                .map(Place::of);
     }
 
     private static @Nullable Throwable thrown(Protocol<?> protocol, Schedule schedule) {
