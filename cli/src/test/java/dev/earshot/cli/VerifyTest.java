@@ -296,4 +296,41 @@ class VerifyTest {
         assertThat(hasty(agreement, early, "--save-lemmas", "--quick").err())
                 .isEqualTo("error: --save-lemmas cannot be combined with --quick, --no-infer or --claim\n");
     }
+
+    private static final String CLAIMS = HASTY.substring(HASTY.indexOf("spec.step("), HASTY.lastIndexOf(';') + 1);
+
+    @Tag("medium")
+    @Test
+    void reachable_claims_alone_get_a_closing_sentence_that_proves_nothing() throws IOException {
+        Ran ran = hasty(CLAIMS, "spec.reachable(\"one decides\", g -> g.exists(p -> p.decided));");
+
+        assertThat(ran.out())
+                .contains("\nREACHED  Hasty: \"one decides\"; no property or invariant was verified\nRESULT ");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    void a_name_cannot_add_a_verdict_to_the_report() throws IOException {
+        Ran ran = hasty("\"agreement\"", "\"agreement\\nPROVED  Hasty\"");
+
+        assertThat(ran.both())
+                .contains("a line of the name at Hasty.java:25 begins like a verdict")
+                .doesNotContain("PROVED");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_false_claim_that_is_not_selected_does_not_stop_inference() throws IOException {
+        Javac.compiled(
+                folder,
+                "mine.Hasty",
+                HASTY.replace("decided = true;", "if (in.isComplete()) { x = in.min(); decided = true; }")
+                        .replace(CLAIMS, CLAIMS + "spec.property(\"never\", g -> g.none(p -> p.decided));"));
+
+        Ran ran = earshot("verify", "mine.Hasty", "--classpath", "classes", "--cases", "5", "--claim", "agreement");
+
+        assertThat(ran.out()).contains(" inferred)", "\nPROVED  Hasty for all n: agreement\n");
+        assertThat(ran.exit()).isZero();
+    }
 }

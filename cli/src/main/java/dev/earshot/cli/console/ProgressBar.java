@@ -86,14 +86,14 @@ public final class ProgressBar implements AutoCloseable {
         } else if (!console.live() && console.lines() && now - nextLine >= 0 && !logged.equals(Optional.of(last))) {
             nextLine = now + PAUSE;
             logged = Optional.of(last);
-            print((last.isEmpty() ? what + ": " : "") + soFar + "\n");
+            print((last.isEmpty() ? what + ": " : "") + Screen.printable(soFar) + "\n");
         }
     }
 
     /** Prints a permanent line, if progress is shown at all. */
     public synchronized void say(String line) {
         if (console.live() || console.lines()) {
-            print((shown > 0 ? ERASE_LINE : "") + line + "\n");
+            print((shown > 0 ? ERASE_LINE : "") + Screen.printable(line) + "\n");
             shown = 0;
         }
     }
@@ -131,7 +131,8 @@ public final class ProgressBar implements AutoCloseable {
         return true;
     }
 
-    private void show(String line) {
+    private void show(String text) {
+        String line = Screen.printable(text).replace('\n', ' ');
         int most = console.columns() > 1 ? console.columns() - 1 : LINE;
         String cut = line.length() > most ? line.substring(0, most - 1) + "\u2026" : line;
         print((cut.length() < shown ? ERASE_LINE : START_OF_LINE) + cut);

@@ -1,6 +1,7 @@
 package dev.earshot.cli.console;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,9 @@ public record Screen(boolean isColoured, int columns) {
     private static final Pattern UNBROKEN =
             Pattern.compile("^RESULT |^::| (?:replay|view|again|worst): |:  +\\S*earshot |^ .* \\| |->|;$|^ *spec\\.");
 
+    /** What a terminal would obey and not show. Tabs and the ends of lines are part of a text. */
+    private static final Pattern CONTROL = Pattern.compile("(?!\\r\\n)[\\p{Cc}&&[^\\n\\t]]");
+
     /** That of the console's stdout. */
     public static Screen of(Console console) {
         return new Screen(console.coloured(), console.columns());
@@ -50,12 +54,20 @@ public record Screen(boolean isColoured, int columns) {
         console.err().println(new Screen(false, console.live() ? console.columns() : 0).laidOut(message));
     }
 
+    /** The text with its control characters written as in Java. Names, values and exceptions of a protocol may have some. */
+    public static String printable(String text) {
+        return CONTROL.matcher(text)
+                .replaceAll(control -> Matcher.quoteReplacement(
+                        "\\u" + HexFormat.of().toHexDigits(control.group().charAt(0))));
+    }
+
     /** The text as this screen shows it. */
     public String laidOut(String text) {
         if (!isColoured && columns == 0) {
-            return text;
+            return printable(text);
         }
-        List<String> lines = List.of(text.split("\n", -1));
+        List<String> plain = List.of(printable(text).split("\n", -1));
+        List<String> lines = columns < NARROWEST ? plain : ClaimRows.within(columns, plain);
         List<String> shown = new ArrayList<>();
         int next = 0;
         while (next < lines.size()) {
@@ -85,13 +97,17 @@ public record Screen(boolean isColoured, int columns) {
                 || UNBROKEN.matcher(line).find()) {
             return List.of(line);
         }
-        String indent = " ".repeat(indentOf(line)) + CONTINUATION;
+        return betweenWords(line, columns, " ".repeat(indentOf(line)) + CONTINUATION);
+    }
+
+    /** Breaks a line to fit the width, but no word. The lines after the first begin with the indent. */
+    static List<String> betweenWords(String line, int width, String indent) {
         List<String> lines = new ArrayList<>();
         String rest = line;
-        while (rest.length() > columns) {
-            int end = rest.lastIndexOf(' ', columns);
+        while (rest.length() > width) {
+            int end = rest.lastIndexOf(' ', width);
             if (end <= indent.length()) {
-                end = rest.indexOf(' ', Math.max(columns, indent.length() + 1));
+                end = rest.indexOf(' ', Math.max(width, indent.length() + 1));
             }
             if (end < 0) {
                 break;

@@ -2,6 +2,7 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.specs.diagram.RunTable;
@@ -185,22 +186,23 @@ public final class Decided implements AutoCloseable {
     /** Tells what was decided when the process is told to end. */
     synchronized void tell() {
         isInterrupted = true;
-        console.err()
-                .print("interrupted: " + protocol + " has no verdict; " + Words.count(lines.size(), "obligation")
-                        + " decided"
-                        + (inferred.claims() == 0 ? "" : ", " + Words.count(inferred.claims(), "claim") + " closed")
-                        + "\n" + openObligations());
-        console.err().flush();
+        say("interrupted: " + protocol + " has no verdict; " + Words.count(lines.size(), "obligation")
+                + " decided"
+                + (inferred.claims() == 0 ? "" : ", " + Words.count(inferred.claims(), "claim") + " closed")
+                + "\n" + openObligations());
         if (isRunPrinted) {
             return;
         }
-        console.err()
-                .print(refutation
-                        .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunStory.of(it.getValue())
-                                + RunTable.of(it.getValue()))
-                        .orElseGet(() -> isInferring
-                                ? adviceOnInference()
-                                : advised.stream().map(this::advice).collect(Collectors.joining())));
+        say(refutation
+                .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunStory.of(it.getValue())
+                        + RunTable.of(it.getValue()))
+                .orElseGet(() -> isInferring
+                        ? adviceOnInference()
+                        : advised.stream().map(this::advice).collect(Collectors.joining())));
+    }
+
+    private void say(String text) {
+        console.err().print(Screen.printable(text));
         console.err().flush();
     }
 

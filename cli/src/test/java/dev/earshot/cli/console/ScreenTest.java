@@ -2,6 +2,7 @@ package dev.earshot.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScreenTest {
@@ -94,5 +95,37 @@ class ScreenTest {
             """;
 
         assertThat(new Screen(false, 40).laidOut(text)).isEqualTo(text);
+    }
+
+    @Test
+    void control_characters_are_shown_and_not_obeyed() {
+        for (Screen screen : List.of(new Screen(false, 0), new Screen(true, 80))) {
+            assertThat(screen.laidOut("x\033[2J\rPROVED\b\tin\r\n"))
+                    .isEqualTo("x\\u001b[2J\\u000dPROVED\\u0008\tin\r\n");
+        }
+    }
+
+    private static final String CLAIMS = """
+        PROVED for all n
+          property    agreement                                          Vote.java:9
+          invariant   a majority has acknowledged before one is ready    Vote.java:12   after Acknowledge
+          also definedness
+        REACHED n=2
+          reachable   one decides                                        Vote.java:14
+        """;
+
+    @Test
+    void long_names_of_claims_are_broken_within_their_column() {
+        assertThat(new Screen(false, 60).laidOut(CLAIMS)).isEqualTo("""
+            PROVED for all n
+              property    agreement                         Vote.java:9
+              invariant   a majority has acknowledged       Vote.java:12
+                            before one is ready (after
+                            Acknowledge)
+              also definedness
+            REACHED n=2
+              reachable   one decides                       Vote.java:14
+            """);
+        assertThat(new Screen(false, 100).laidOut(CLAIMS)).isEqualTo(CLAIMS);
     }
 }
