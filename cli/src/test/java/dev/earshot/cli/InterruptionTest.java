@@ -94,6 +94,7 @@ class InterruptionTest {
     @Tag("slow")
     @Test
     void what_a_verification_has_decided_is_there_however_it_ends() throws Exception {
+        Files.writeString(Files.createDirectories(folder.resolve("kept")).resolve("earshot.txt"), "an earlier report");
         Process process = builder("verify", "TwoPhaseCommit", "--no-cache", "--out", "kept")
                 .redirectOutput(folder.resolve("out").toFile())
                 .start();
@@ -134,8 +135,11 @@ class InterruptionTest {
             "kept"
         };
 
+        Files.writeString(Files.createDirectories(folder.resolve("kept")).resolve("report.html"), "an earlier report");
+
         assertThat(interruptedSaying(
-                        "interrupted; the runs that were done are kept in .*kept, and the same command resumes the rest",
+                        "interrupted; the runs that were done are kept in .*kept, and the same command resumes the rest;"
+                                + " the report there is of an earlier run",
                         command))
                 .isEmpty();
 

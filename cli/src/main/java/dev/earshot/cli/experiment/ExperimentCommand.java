@@ -39,11 +39,13 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Mixin;
@@ -236,13 +238,16 @@ public final class ExperimentCommand extends Question implements Shardable {
 
     private List<Run> swept(Console console, Path out, Runs<ExperimentRunner.Progress> sweep)
             throws InterruptedException {
-        long start = console.clock().getAsLong();
+        RemainingTime remaining = new RemainingTime(console.clock().getAsLong());
         AtomicBoolean cancelled = new AtomicBoolean();
         Runnable cancel = () -> {
             cancelled.set(true);
             console.err()
                     .println("interrupted; the runs that were done are kept in " + out
-                            + ", and the same command resumes the rest");
+                            + ", and the same command resumes the rest"
+                            + (Files.exists(out.resolve("report.html"))
+                                    ? "; the report there is of an earlier run"
+                                    : ""));
         };
         try (ProgressBar progress = new ProgressBar(console, "runs", 1)) {
             return Interruption.possible(
@@ -251,9 +256,9 @@ public final class ExperimentCommand extends Question implements Shardable {
                         if (cancelled.get()) {
                             throw new CancellationException();
                         }
-                        double seconds = (console.clock().getAsLong() - start) / 1e9;
-                        long left = Math.round(seconds * (all - done) / Math.max(1, done - earlier));
-                        progress.at(done, all, "runs, " + left + " s left");
+                        OptionalLong left = remaining.seconds(console.clock().getAsLong(), done, all);
+                        progress.at(
+                                done, all, left.isPresent() ? "runs, about " + left.getAsLong() + " s left" : "runs");
                     }));
         } catch (RefusedException e) {
             throw new InputException(e.getMessage(), e);

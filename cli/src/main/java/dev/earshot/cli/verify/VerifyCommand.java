@@ -198,6 +198,9 @@ public final class VerifyCommand implements Command {
         if (lemmas.saves && (quick || noInfer || !claims.isEmpty())) {
             throw new InputException("--save-lemmas cannot be combined with --quick, --no-infer or --claim");
         }
+        if (folder != null) {
+            removeEarlierReport(console);
+        }
         Optional<VerifyOutputCache> unchanged = unchanged(console, protocols);
         Optional<String> known = unchanged.flatMap(VerifyOutputCache::output);
         if (known.isPresent()) {
@@ -220,6 +223,16 @@ public final class VerifyCommand implements Command {
         print(console, runs, reports);
         unchanged.ifPresent(it -> it.keep(reports.get(0)));
         return Exit.ofCode(Reports.of(reports).exitCode());
+    }
+
+    /** If this verification ends without a report, an earlier one must not pass for its result. */
+    private void removeEarlierReport(Console console) {
+        Path file = folder.resolve(format.fileName());
+        try {
+            Files.deleteIfExists(console.resolve(file));
+        } catch (IOException e) {
+            throw Recordings.unwritable("the report", file, e, "--out");
+        }
     }
 
     /** Present if the command only prints the summary of one algorithm of the user. */
