@@ -14,7 +14,6 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.itf.MalformedFileException;
 import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.io.PrintStream;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -137,11 +136,7 @@ public final class Shell {
 
     private static String unexpected(String argument, CommandLine where, String help) {
         if (argument.startsWith("-")) {
-            List<String> options = where.getCommandSpec().options().stream()
-                    .map(option -> option.longestName())
-                    .toList();
-            String meant = options.contains("-" + argument) ? "-" + argument : argument;
-            return "unknown option " + argument + Nearest.question(meant, options, "see " + help);
+            return UnknownOption.explain(argument, where.getCommandSpec());
         }
         Set<String> commands = where.getSubcommands().keySet();
         boolean takesArguments = !where.getCommandSpec().positionalParameters().isEmpty();

@@ -368,4 +368,32 @@ class BadInputTest {
             assertThat(ran.exit()).isEqualTo(3);
         }
     }
+
+    @Test
+    void an_option_of_another_command() {
+        refused(
+                "unknown option --n; verify proves claims for every n; earshot explore checks all runs for one --n",
+                "verify",
+                "Paxos",
+                "--n=3");
+        refused(
+                "unknown option --load; load is a key of experiments, as in earshot experiment FILE --set load=VALUE",
+                "simulate",
+                "Paxos",
+                "--n",
+                "3",
+                "--load",
+                "5");
+        refused(
+                "unknown option --loss; loss is a key of experiments, as in earshot experiment FILE --set loss=VALUE",
+                "experiment",
+                "--loss",
+                "0.1");
+        refused(
+                "unknown option --delay; it belongs to run, simulate; see earshot verify --help",
+                "verify",
+                "Paxos",
+                "--delay",
+                "5ms");
+    }
 }
