@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds an experiment from entries, collecting all errors before it reports them. */
@@ -28,6 +29,9 @@ final class ExperimentReader {
 
     private static final int MAX_PROBLEMS = 100;
     private static final int MAX_VALUE_LENGTH = 10_000;
+
+    /** A comma that is not within parentheses. */
+    private static final Pattern COMMA_BETWEEN_VALUES = Pattern.compile(" *, *(?![^(]*\\))");
 
     private final ProtocolSource protocols;
     private final Models models;
@@ -206,7 +210,8 @@ final class ExperimentReader {
         for (Map<Key, String> texts : Experiment.grid(axes)) {
             Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
             Parameters parameters = reading.parameters();
-            reading.problems.forEach((key, message) -> problemWith(where(key, texts.get(key)), key.word(), message));
+            reading.problems.forEach((key, message) -> problemWith(
+                    where(key, texts.get(key)), key.word(), slip(key, texts).orElse(message)));
             if (problems.values().stream().mapToInt(Set::size).sum() > MAX_PROBLEMS) {
                 break;
             } else if (parameters != null) {
@@ -214,6 +219,28 @@ final class ExperimentReader {
             }
         }
         return settings;
+    }
+
+    /** What is wrong with a value that cannot be read, if that is a slip of punctuation. */
+    private Optional<String> slip(Key key, Map<Key, String> texts) {
+        String text = texts.get(key);
+        if (text.replace("(", "").length() < text.replace(")", "").length()) {
+            return Optional.of("'" + text + "' lacks a closing parenthesis");
+        }
+        List<String> parts = List.of(COMMA_BETWEEN_VALUES.split(text, -1));
+        // options and --set take no brackets
+        boolean isList = parts.size() > 1
+                && !where(key, text).startsWith("--")
+                && parts.stream().allMatch(part -> isValid(key, part, texts));
+        return isList ? Optional.of("several values need brackets, as in [" + text + "]") : Optional.empty();
+    }
+
+    private boolean isValid(Key key, String value, Map<Key, String> others) {
+        Map<Key, String> texts = new EnumMap<>(others);
+        texts.put(key, value);
+        Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
+        // another key may have an error of its own
+        return !value.isEmpty() && (reading.parameters() != null || !reading.problems.containsKey(key));
     }
 
     private String where(Key key, String text) {

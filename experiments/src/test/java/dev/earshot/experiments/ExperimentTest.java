@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -179,5 +180,22 @@ class ExperimentTest {
                         alone.seed(2, 0),
                         among.get(0).seed(1, 0)))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_slip_of_punctuation_is_named() {
+        Map.of(
+                        "loss: 0.01, 0.1", "loss: several values need brackets, as in [0.01, 0.1]",
+                        "delay: 1ms, uniform(1ms, 9ms)",
+                                "delay: several values need brackets, as in [1ms, uniform(1ms, 9ms)]",
+                        "loss: 0.1, much", "loss: '0.1, much' is not a number",
+                        "delay: uniform(1ms, 9ms", "delay: 'uniform(1ms, 9ms' lacks a closing parenthesis",
+                        "n:5\nloss: 0.1", "a blank must follow the colon, as in \"n: 5\"")
+                .forEach((line, error) -> assertThatThrownBy(() -> Toys.read("protocol: ToyLastVoting\n" + line + "\n"))
+                        .hasMessage("x.yaml:2: " + error));
+        assertThatThrownBy(() -> Toys.read("protocol: ToyLastVoting\nn: 3, 5\nloss: 0,0.1\n"))
+                .hasMessageContainingAll("as in [3, 5]", "as in [0,0.1]");
+        assertThatThrownBy(() -> Toys.read("protocol:ToyLastVoting"))
+                .hasMessage("x.yaml:1: a blank must follow the colon, as in \"protocol: ToyLastVoting\"");
     }
 }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -25,6 +27,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 public final class ExperimentFile {
     private static final int MAX_BYTES = 1_000_000;
+    private static final Pattern WITHOUT_BLANK = Pattern.compile("([a-z][a-z-]*):(\\H.*)");
 
     private final String name;
     private final List<String> problems = new ArrayList<>();
@@ -56,7 +59,11 @@ public final class ExperimentFile {
      */
     public static List<SettingLine> read(String name, String text) {
         ExperimentFile file = new ExperimentFile(name);
-        List<SettingLine> entries = file.entries(file.compose(text.replace('\u00A0', ' ')));
+        Node root = file.compose(text.replace('\u00A0', ' '));
+        if (root instanceof ScalarNode) {
+            file.refuseMissingBlanks(text);
+        }
+        List<SettingLine> entries = file.entries(root);
         if (!file.problems.isEmpty()) {
             throw new BadExperimentException(file.problems);
         }
@@ -67,6 +74,7 @@ public final class ExperimentFile {
         try {
             return new Yaml(new LoaderOptions()).compose(new StringReader(text));
         } catch (MarkedYAMLException e) {
+            refuseMissingBlanks(text);
             int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
             throw new BadExperimentException(List.of(name + ":" + line + ": this is no YAML: " + e.getProblem()
                     + (text.lines().skip(line - 1L).limit(1).anyMatch(one -> one.matches(".*\".*\\\\.*"))
@@ -74,6 +82,21 @@ public final class ExperimentFile {
                             : "")));
         } catch (YAMLException e) {
             throw new BadExperimentException(List.of(name + ": this is no YAML: " + e.getMessage()));
+        }
+    }
+
+    /** YAML takes {@code n:5} for one word, and complains of a later line. */
+    private void refuseMissingBlanks(String text) {
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher entry = WITHOUT_BLANK.matcher(lines.get(i));
+            if (entry.matches()) {
+                problems.add(name + ":" + (i + 1) + ": a blank must follow the colon, as in \"" + entry.group(1) + ": "
+                        + entry.group(2).strip() + '"');
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new BadExperimentException(problems);
         }
     }
 
