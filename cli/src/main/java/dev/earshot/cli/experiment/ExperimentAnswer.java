@@ -7,6 +7,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.Ranking;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
@@ -39,6 +40,8 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
 
     /** More lines are not read; they are in the files. */
     private static final int MOST_LINES = 60;
+
+    private static final int MOST_RANKINGS = 8;
 
     private static final List<String> LATENCY_COLUMNS =
             List.of("latency mean [95 %], ms", "p50", "p90", "p99", "p99.9", "max");
@@ -207,12 +210,23 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + Stream.concat(summary.notes().stream(), summary.help().stream())
                         .map(note -> "  " + note + "\n")
                         .collect(Collectors.joining())
+                + rankings()
                 + summary.monitoring().map(note -> "  " + note + "\n").orElse("")
                 + coldNote()
                 + undecidedNote() + origins() + "  report:  "
                 + folder.resolve("report.html")
                 + "\n"
                 + (summary.experiment().instanceRows() ? "  rows:    " + folder.resolve(InstanceCsv.FILE) + "\n" : "");
+    }
+
+    private String rankings() {
+        List<Ranking> rankings = summary.lacksHistograms() ? List.of() : Ranking.of(summary);
+        return rankings.size() > MOST_RANKINGS
+                ? "  the report ranks the values of " + summary.experiment().x().word() + "\n"
+                : rankings.stream()
+                        .flatMap(ranking -> ranking.sentence().stream())
+                        .map(sentence -> "  " + sentence + "\n")
+                        .collect(Collectors.joining());
     }
 
     /** A line for each algorithm, with the hash and the origin of its classes. */

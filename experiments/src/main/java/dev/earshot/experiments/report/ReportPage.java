@@ -10,7 +10,6 @@ import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.CostRatio;
-import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.specs.Spec;
@@ -21,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,8 +33,6 @@ import java.util.stream.Collectors;
 final class ReportPage {
     /** Longer tables are not read; the rest is in summary.json. */
     private static final int MOST_ROWS = 400;
-
-    private static final double TOLERANCE = 0.05;
 
     private static final LatencyText LATENCY = new LatencyText(ReportPage::number);
 
@@ -141,17 +137,10 @@ final class ReportPage {
      * For each setting of the other keys the value of x that decided fastest, and whether another one may be as fast.
      */
     private void best() {
-        // latencies with different ends measure different things
-        if (experiment.axes().get(experiment.x()).size() < 2 || experiment.x() == Key.END) {
+        List<Ranking> rankings = Ranking.of(summary);
+        if (rankings.isEmpty()) {
             return;
         }
-        List<Key> others = experiment.varied().stream()
-                .filter(key -> key != experiment.x())
-                .toList();
-        Map<String, List<SettingSummary>> groups = new LinkedHashMap<>();
-        summary.settings()
-                .forEach(setting -> groups.computeIfAbsent(Plots.label(setting, others), key -> new ArrayList<>())
-                        .add(setting));
         out.append("<h2>Fastest ").append(text(experiment.x().word())).append("</h2>\n");
         if (summary.lacksHistograms()) {
             paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
@@ -173,24 +162,25 @@ final class ReportPage {
                 "ratio to the fastest",
                 "answer",
                 "lowest");
-        List<List<SettingSummary>> ranked = groups.values().stream()
+        List<Ranking> ranked = rankings.stream()
                 .limit(Math.max(
                         1, MOST_ROWS / experiment.axes().get(experiment.x()).size()))
                 .toList();
-        ranked.forEach(settings -> ranking(settings, others));
+        ranked.forEach(this::ranking);
         close();
         out.append("</div>\n");
         ranked.forEach(this::warnOfHelp);
     }
 
-    private void warnOfHelp(List<SettingSummary> ranked) {
-        ComparisonWithBest.of(ranked, LatencyStatistic.MEAN)
+    private void warnOfHelp(Ranking ranking) {
+        ranking.leader()
                 .flatMap(best -> RuntimeHelp.warning("the fastest setting (" + label(best) + ")", best.origins()))
                 .ifPresent(warning -> paragraph(warning, "told"));
     }
 
-    private void ranking(List<SettingSummary> settings, List<Key> others) {
-        Map<Setting, CostRatio> ratios = ComparisonWithBest.ratios(settings, LatencyStatistic.MEAN, TOLERANCE);
+    private void ranking(Ranking ranking) {
+        List<SettingSummary> settings = ranking.settings();
+        Map<Setting, CostRatio> ratios = ranking.ratios();
         Map<Setting, String> lowest = new HashMap<>();
         for (LatencyStatistic by : List.of(LatencyStatistic.MEAN, LatencyStatistic.P99)) {
             ComparisonWithBest.of(settings, by)
@@ -202,23 +192,14 @@ final class ReportPage {
         for (SettingSummary it : settings) {
             Optional<CostRatio> ratio = Optional.ofNullable(ratios.get(it.setting()));
             row(
-                    others.isEmpty() ? "all" : Plots.label(it, others),
-                    valueOfX(it),
+                    ranking.label().isEmpty() ? "all" : ranking.label(),
+                    ranking.valueOfX(it),
                     share(it),
                     latency(it, LatencyStatistic.MEAN),
                     ratio.map(CostRatio::text).orElse(""),
-                    ratio.map(ReportPage::answer).orElse("left out"),
+                    ratio.map(Ranking::answer).orElse("left out"),
                     lowest.getOrDefault(it.setting(), ""));
         }
-    }
-
-    private static String answer(CostRatio ratio) {
-        Verdict verdict = ratio.verdict(TOLERANCE);
-        return verdict.words() + (verdict == Verdict.CANNOT_TELL ? ": " + ratio.remedy(TOLERANCE) : "");
-    }
-
-    private String valueOfX(SettingSummary setting) {
-        return setting.setting().texts().get(experiment.x());
     }
 
     /** Rounded down, so that 100 % means all. */
