@@ -111,6 +111,21 @@ class LastingFaultsTest {
         assertThat(comparison.undecided(TOLERANCE)).hasSize(1);
     }
 
+    /** Each process may be one that an algorithm needs, so the crashes of the others show nothing. */
+    @Tag("medium")
+    @Test
+    void nor_before_they_have_met_ten_crashes_of_each_process() throws InterruptedException {
+        // the runs of OneThirdRule take 4 s in all, so they meet about 20 crashes: three of each process
+        String crashes = "n: 7; journal: 0ms; crash: random(every 1400ms, lasting 1ms)";
+
+        Comparison comparison =
+                compare(study("ToyLastVoting", crashes, "20ms", 20), study("ToyOneThirdRule", crashes, "20ms", 20));
+
+        CostRatio mean = comparison.ratios(comparison.settings().get(0)).get(Criterion.MEAN);
+        assertThat(mean.estimate()).isLessThan(0.6);
+        assertThat(mean.verdict(TOLERANCE)).isEqualTo(CostRatio.Verdict.CANNOT_TELL);
+    }
+
     /** OneThirdRule is quicker before and after the crash, in which it decides nothing. */
     @Tag("medium")
     @Test
