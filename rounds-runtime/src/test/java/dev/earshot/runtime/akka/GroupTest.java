@@ -117,7 +117,7 @@ class GroupTest {
                 .hasMessage(
                         "a group in one JVM has no journals; simulate crash-recovery with Simulation, or deploy members");
         assertThatThrownBy(() -> builder.suspectAfter(Duration.ofSeconds(-1)))
-                .hasMessage("suspectAfter = PT-1S; expected zero or longer");
+                .hasMessage("suspectAfter = -1s; expected zero or longer");
     }
 
     @Test
