@@ -14,6 +14,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.LemmaSampling;
 import dev.earshot.verifier.proof.LostProofs;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecision;

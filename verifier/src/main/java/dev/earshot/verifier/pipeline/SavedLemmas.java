@@ -6,6 +6,7 @@ import dev.earshot.verifier.inference.search.RestoredLemmas;
 import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.InferredLemmas;
+import dev.earshot.verifier.proof.LemmaSampling;
 import dev.earshot.verifier.proof.LostProofs;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.pipeline;
+package dev.earshot.verifier.proof;
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.HeardOfSets;
@@ -12,7 +12,6 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
@@ -26,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Evaluates inferred invariants on random runs of the real code. They have no code that the explorer could run. */
-final class LemmaSampling {
+public final class LemmaSampling {
     private static final int GROUPS = 4;
     private static final int RUNS = 12;
     private static final int VALUES = 3;
@@ -34,7 +33,7 @@ final class LemmaSampling {
     private LemmaSampling() {}
 
     /** The names of the invariants that are false in an executed state. */
-    static <P extends RoundProcess<?, ?>> Set<String> broken(
+    public static <P extends RoundProcess<?, ?>> Set<String> broken(
             ObligationContext<P> context, List<GuidedClaim> invariants) {
         Set<String> broken = new LinkedHashSet<>();
         for (int n : context.session.groups().allowed().stream().limit(GROUPS).toList()) {
