@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -97,7 +98,24 @@ final class FiniteSolver {
     }
 
     /**
-     * The same where none is expected. A first search leaves out Z3's preprocessing, which costs more than it saves
+     * The same among small integers alone, if the sequent has large ones only as bounds; else empty. Without stand-ins for
+     * those, the ranges are narrow, and the search is much cheaper.
+     */
+    Optional<SearchResult> refuteWithinBounds(Sequent sequent, int n, long units) {
+        return LargeConstantSubstitutes.withoutFarBounds(sequent).map(small -> {
+            SearchResult search = refute(small, n, units);
+            return Optional.of(search)
+                    .flatMap(it -> it instanceof SearchResult.Found found
+                            ? Optional.of(completed(found.structure(), sequent))
+                            : Optional.empty())
+                    .filter(structure -> isRefuting(structure, sequent))
+                    .<SearchResult>map(structure -> new SearchResult.Found(structure, search.effort()))
+                    .orElseGet(() -> new SearchResult.GaveUp(SKIPPED, search.effort()));
+        });
+    }
+
+    /**
+     * As {@link #refute}, where none is expected. A first search leaves out Z3's preprocessing, which costs more than it saves
      * here, and most structures that differ only in the names of processes. A structure comes from the usual search,
      * unless {@linkplain #takingAnyStructure any will do}.
      */

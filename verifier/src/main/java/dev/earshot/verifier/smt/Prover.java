@@ -378,6 +378,18 @@ public final class Prover {
     }
 
     /**
+     * The same for a structure that only illustrates an open goal. If large numbers are only bounds, as in a guard against
+     * an overflow, no integer near them is tried.
+     *
+     * @hidden
+     */
+    @Internal
+    public SearchResult illustrate(Sequent sequent, int n) {
+        return finite.refuteWithinBounds(sequent, n, settings.finite().perCheck())
+                .orElseGet(() -> refute(sequent, n));
+    }
+
+    /**
      * Whether a structure of n processes was found in which the hypotheses hold. Nobody is shown it, so the cheapest search
      * will do.
      *

@@ -51,8 +51,12 @@ final class OpenClaimExplainer {
                     assumed.apply(composed.map(it -> it.phase().round(0).index())
                                     .orElse(each.round()))
                             .forEach(formula -> given.add(new Labelled("believed " + given.size(), formula)));
-                    if (prover.refute(new Sequent(sequent.name(), given, sequent.goal()), n)
-                            instanceof SearchResult.Found found) {
+                    Sequent question = new Sequent(sequent.name(), given, sequent.goal());
+                    // an overflow takes an integer near a bound
+                    SearchResult search = failed.kind() == Obligation.Kind.IN_RANGE
+                            ? prover.refute(question, n)
+                            : prover.illustrate(question, n);
+                    if (search instanceof SearchResult.Found found) {
                         return new InvariantSearch.FirstOpenGoal(
                                 failed.claim(), asked, each, composed, Optional.of(found.structure()));
                     }

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.smt.numbers;
 
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -14,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
@@ -78,6 +82,39 @@ public final class LargeConstantSubstitutes {
 
     private static boolean isFar(Literal literal) {
         return literal.value() >= FAR || literal.value() <= -FAR;
+    }
+
+    /**
+     * The sequent as it is among small integers, where a comparison with a far number has a known answer. Code guards against
+     * an overflow so. Empty if that changes nothing, or leaves a far number, such as a sentinel.
+     */
+    public static Optional<Sequent> withoutFarBounds(Sequent sequent) {
+        UnaryOperator<Labelled> decided =
+                it -> new Labelled(it.label(), Rewriting.rewrite(it.formula(), LargeConstantSubstitutes::amongSmall));
+        return Optional.of(sequent)
+                .filter(it -> !of(it).isEmpty())
+                .map(it -> new Sequent(
+                        it.name(), it.hypotheses().stream().map(decided).toList(), decided.apply(it.goal())))
+                .filter(it -> of(it).isEmpty());
+    }
+
+    private static Term amongSmall(Term part) {
+        if (!(part instanceof Apply comparison && (comparison.is(Operator.LE) || comparison.is(Operator.LT)))) {
+            return part;
+        }
+        Term left = comparison.argument(0);
+        Term right = comparison.argument(1);
+        if (right instanceof Literal bound && isFar(bound) && !hasFar(left)) {
+            return bound.value() > 0 ? Literal.TRUE : Literal.FALSE;
+        }
+        if (left instanceof Literal bound && isFar(bound) && !hasFar(right)) {
+            return bound.value() < 0 ? Literal.TRUE : Literal.FALSE;
+        }
+        return part;
+    }
+
+    private static boolean hasFar(Term term) {
+        return Rewriting.contains(term, part -> part instanceof Literal literal && isFar(literal));
     }
 
     /** Whether the sequent has no far numbers. */

@@ -1,0 +1,55 @@
+package dev.earshot.verifier.smt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FarBoundsTest {
+    private static final Var P = Var.fresh("p", Sort.PID);
+    private static final Term BALLOT = Terms.apply(Function.of("ballot", List.of(Sort.PID), Sort.INT, Role.STATE), P);
+    private static final Term NEXT = Terms.apply(Function.of("next", List.of(Sort.PID), Sort.INT, Role.STATE), P);
+    private static final Term LARGEST = Terms.integer(Integer.MAX_VALUE);
+
+    private final Prover prover = new Prover(Settings.USUAL);
+
+    /** That the ballot stays, although it is raised under the guard. */
+    private static Sequent raisedIf(Term guard) {
+        Term step = Terms.eq(NEXT, Terms.ite(guard, Terms.add(BALLOT, Terms.integer(1)), BALLOT));
+        return new Sequent(
+                "raise",
+                List.of(new Labelled("step", Terms.forAll(P, step))),
+                new Labelled("stays", Terms.forAll(P, Terms.eq(NEXT, BALLOT))));
+    }
+
+    @Test
+    void a_guard_against_an_overflow_does_not_make_an_illustration_costly() {
+        Sequent guarded = raisedIf(Terms.lt(BALLOT, LARGEST));
+
+        SearchResult search = prover.illustrate(guarded, 3);
+
+        assertThat(search).isInstanceOf(SearchResult.Found.class);
+        assertThat(10 * search.effort()).isLessThan(prover.refute(guarded, 3).effort());
+    }
+
+    @Test
+    void small_integers_do_not_show_that_there_is_no_counterexample() {
+        assertThat(prover.illustrate(raisedIf(Terms.le(LARGEST, BALLOT)), 1)).isInstanceOf(SearchResult.GaveUp.class);
+    }
+
+    @Test
+    void a_sentinel_is_no_bound() {
+        Sequent sentinel = raisedIf(Terms.eq(BALLOT, LARGEST));
+
+        assertThat(LargeConstantSubstitutes.withoutFarBounds(sentinel)).isEmpty();
+    }
+}
