@@ -31,7 +31,8 @@ cpu_of() {
   awk -v ticks="$(getconf CLK_TCK)" '{ print ($14 + $15) / ticks }' "/proc/$1/stat" 2>/dev/null || :
 }
 
-# Verifies the class $1, and notes the CPU time at which it names an open goal. Once the report is ready, Ctrl-C prints it.
+# Verifies the class $1, and notes the CPU time at which it has named an open goal and has a first report.
+# Once the cross-checked report is ready, Ctrl-C prints it.
 verified() {
   local pid line
   # without job control, a process in the background ignores Ctrl-C
@@ -43,7 +44,7 @@ verified() {
   while IFS= read -r line; do
     printf '%s\n' "$line"
     case $line in
-      'so far '*'inference has failed'*) cpu_of "$pid" >"$work/goal" ;;
+      'so far '*'prints a first report'*) cpu_of "$pid" >"$work/goal" ;;
       'so far '*'the report is ready'*) kill -INT "$pid" || : ;;
     esac
   done <"$work/progress" >"$reports/$1.err"
@@ -71,7 +72,7 @@ mapfile -t sources <"$work/sources"
 compiled "${sources[@]}" || for source in "${sources[@]}"; do compiled "$source" || :; done
 prepare 60
 
-printf '| draft | safe | complete | CPU until the open goal, s | CPU until the report, s |\n|---|---|---|--:|--:|\n'
+printf '| draft | safe | complete | CPU until the open goal and a first report, s | CPU until the cross-checked report, s |\n|---|---|---|--:|--:|\n'
 for source in "${sources[@]}"; do
   name=$(basename "$source" .java)
   class=$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$source")$name

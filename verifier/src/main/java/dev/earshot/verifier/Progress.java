@@ -115,6 +115,27 @@ public interface Progress {
     default void gaveUp(String goal, Optional<Trace> step, String advice) {}
 
     /**
+     * The verification has spent a fixed effort, and a goal is open so far. It goes on, and may still prove that.
+     *
+     * @param goal the name of the obligation
+     * @param step an executed counterexample to it
+     * @param advice how far the search is, and what the author can do
+     *
+     * @hidden
+     */
+    @Internal
+    default void stillOpen(String goal, Optional<Trace> step, String advice) {}
+
+    /**
+     * A report on the goal of {@link #stillOpen} or {@link #gaveUp}. It does not wait for the cross-checks, so it proves
+     * nothing. Each later report replaces it.
+     *
+     * @hidden
+     */
+    @Internal
+    default void reportedFirst(Report report) {}
+
+    /**
      * All is done but the long searches for runs. This report is the result unless they refute one of its open claims.
      *
      * @hidden

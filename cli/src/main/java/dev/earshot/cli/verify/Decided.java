@@ -54,6 +54,8 @@ public final class Decided implements AutoCloseable {
     private Optional<Supplier<String>> goal = Optional.empty();
     /** What was said when inference failed. */
     private Optional<String> failedInference = Optional.empty();
+    /** The report that is ready before the cross-checks, and proves nothing. */
+    private Optional<Report> first = Optional.empty();
     /** The report that is ready before the long searches for runs. */
     private Optional<Report> interim = Optional.empty();
     /** By open obligation, its claim. */
@@ -90,6 +92,7 @@ public final class Decided implements AutoCloseable {
         isInferring = false;
         isRunPrinted = false;
         failedInference = Optional.empty();
+        first = Optional.empty();
         interim = Optional.empty();
         refutation = Optional.empty();
     }
@@ -123,6 +126,13 @@ public final class Decided implements AutoCloseable {
     /** Keeps what the author was told of an inference that has failed. */
     synchronized void gaveUp(String text) {
         failedInference = Optional.of(text);
+    }
+
+    /** Keeps a report that proves nothing yet, and tells whether there was none before. */
+    synchronized boolean reportedFirst(Report report) {
+        boolean isNew = first.isEmpty();
+        first = Optional.of(report);
+        return isNew;
     }
 
     /** Keeps the report that only the long searches for runs can change. */
@@ -171,10 +181,15 @@ public final class Decided implements AutoCloseable {
         }
     }
 
-    /** Has the report printed when the process is told to end, if one is ready and no run has outdated it. Otherwise {@link #tell}s. */
+    /**
+     * Has the latest report printed when the process is told to end, if one is ready and no run has outdated it. Unless that
+     * is the cross-checked one, it {@link #tell}s before.
+     */
     synchronized void tellOrPrint(Consumer<Report> print) {
-        if (interim.isEmpty() || refutation.isPresent() || isRunPrinted) {
+        boolean isOutdated = refutation.isPresent() || isRunPrinted;
+        if (interim.isEmpty() || isOutdated) {
             tell();
+            first.filter(any -> !isOutdated).ifPresent(print);
             return;
         }
         isInterrupted = true;

@@ -127,13 +127,30 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void gaveUp(String open, Optional<Trace> step, String advice) {
-        String text = "so far   " + protocol.name() + ": inference has failed; the open goal is \"" + open + "\"\n"
+        String text = ofOpenGoal("inference has failed", open, step, advice);
+        decided.gaveUp(text);
+        progress.say(text);
+    }
+
+    @Override
+    public void stillOpen(String open, Optional<Trace> step, String advice) {
+        progress.say(ofOpenGoal("there is no proof yet", open, step, advice));
+    }
+
+    private String ofOpenGoal(String state, String open, Optional<Trace> step, String advice) {
+        return "so far   " + protocol.name() + ": " + state + "; the open goal is \"" + open + "\"\n"
                 + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunStory.of(it)
                                 + RunTable.of(it))
                         .orElse("")
                 + "  " + advice;
-        decided.gaveUp(text);
-        progress.say(text);
+    }
+
+    @Override
+    public void reportedFirst(Report report) {
+        if (decided.reportedFirst(report)) {
+            progress.say("so far   " + protocol.name()
+                    + ": Ctrl-C prints a first report, which proves nothing yet; the proofs go on");
+        }
     }
 
     @Override

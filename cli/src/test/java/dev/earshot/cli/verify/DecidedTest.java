@@ -111,6 +111,25 @@ class DecidedTest {
     }
 
     @Test
+    void a_first_report_is_printed_after_what_was_decided_until_a_later_one_is_ready() {
+        List<Report> printed = new ArrayList<>();
+
+        assertThat(interruptedAfter(VerifyProgress::reportedFirst, printed))
+                .startsWith("interrupted: OneThirdRule has no verdict; ");
+        assertThat(printed).hasSize(1);
+
+        assertThat(interruptedAfter(
+                        (progress, report) -> {
+                            progress.reportedSoFar(report);
+                            progress.reportedFirst(printed.get(0));
+                        },
+                        printed))
+                .startsWith("interrupted during the long searches for runs");
+        assertThat(printed).hasSize(2);
+        assertThat(printed.get(1)).isNotSameAs(printed.get(0));
+    }
+
+    @Test
     void the_report_that_is_ready_is_printed_unless_a_run_has_outdated_it() {
         List<Report> printed = new ArrayList<>();
 

@@ -55,7 +55,7 @@ final class AllowedGroups<P extends RoundProcess<?, ?>> {
     /** Parameters that satisfy the constraints in a group of n, however large they must be. */
     private static Optional<Map<String, Integer>> solve(ObligationContext<?> context, int n) {
         SearchResult search = context.scheduler
-                .prover(context.options.proving())
+                .proverForChecks(context.options.proving())
                 .satisfiable("constraints", new Premises(context.system).constraints(), n);
         if (!(search instanceof SearchResult.Found found)) {
             return Optional.empty();

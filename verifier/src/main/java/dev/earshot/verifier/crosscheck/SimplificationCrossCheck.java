@@ -35,8 +35,8 @@ final class SimplificationCrossCheck implements CrossCheck {
         Settings proving = subject.options().proving();
         return subject.results()
                 .of(Gaps.class, () -> List.of(part, proving))
-                .orElse(() -> new Gaps(
-                        part.gap(subject.scheduler().prover(proving)).stream().toList()));
+                .orElse(() -> new Gaps(part.gap(subject.scheduler().proverForChecks(proving)).stream()
+                        .toList()));
     }
 
     /**

@@ -195,7 +195,7 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         /** Adds the cases for branches that the random ones did not take. */
         Validated finish() {
             BranchCoverage reached = stored.orElseGet(() -> {
-                Prover searcher = scheduler.prover(ApiTypeFactory.searching(options));
+                Prover searcher = scheduler.proverForChecks(ApiTypeFactory.searching(options));
                 long effort = cases() * (part.round().isPresent() ? ROUND_EFFORT : STATEMENT_EFFORT);
                 return entry.keep(new BranchCoverageCases(searcher, read, validator(), effort).run());
             });

@@ -81,8 +81,14 @@ final class InferenceProgress implements InvariantSearchListener {
     @Override
     public void pursues(ProofObligation obligation, LongSupplier spent) {
         spentSoFar = spent;
+        stated.soFar.pursue(obligation);
         stated.progress.resisting(obligation.name(), () ->
                 (int) Math.max(0, 100 - 100 * spent.getAsLong() / Math.max(1, effort)));
+    }
+
+    @Override
+    public void worked(long units) {
+        stated.scheduler.meter().spend(units);
     }
 
     @Override
@@ -113,6 +119,7 @@ final class InferenceProgress implements InvariantSearchListener {
             ProofObligation obligation,
             List<InvariantSearch.Invariant> invariants,
             List<InvariantSearch.GoodRoundLemma> steps) {
+        stated.soFar.close(obligation);
         open.removeIf(it -> it.name().equals(obligation.name()));
         tell(with(invariants, steps));
     }
@@ -124,6 +131,7 @@ final class InferenceProgress implements InvariantSearchListener {
                         .noneMatch(it -> it.isFoundation() || it.claim().equals(claim)))
                 .toList();
         closed.forEach(untold::remove);
+        stated.soFar.infer(lemmas);
         if (!stated.scheduler.isCancelled()) {
             stated.progress.closed(closed, lemmas.statements(), lemmas.text(stated.protocol, stated.system));
         }

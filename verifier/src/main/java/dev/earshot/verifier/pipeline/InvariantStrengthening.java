@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.formula.Function;
@@ -46,10 +47,20 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     private final ObligationContext<P> stated;
     private final ObligationDecisions before;
     private final Predicate<RunSearches.Suspicion> findsRun;
+    private final GivenUp givenUp;
+
+    /** Is told of the first goal that the search gives up, after the author. */
+    interface GivenUp {
+        void accept(InvariantSearch.FirstOpenGoal open, Optional<Trace> step, String advice);
+    }
 
     /** @param findsRun searches a run against a claim for this reason; one ends the inference */
     InvariantStrengthening(
-            ObligationContext<P> stated, ObligationDecisions before, Predicate<RunSearches.Suspicion> findsRun) {
+            ObligationContext<P> stated,
+            ObligationDecisions before,
+            Predicate<RunSearches.Suspicion> findsRun,
+            GivenUp givenUp) {
+        this.givenUp = givenUp;
         this.findsRun = findsRun;
         this.stated = stated;
         this.before = before;
@@ -131,22 +142,29 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {
-        stated.progress.gaveUp(open.obligation().name(), OpenGoalExample.executed(stated, open), advice(reason));
+        Optional<Trace> step = OpenGoalExample.executed(stated, open);
+        String advice = advice(reason);
+        stated.progress.gaveUp(open.obligation().name(), step, advice);
+        givenUp.accept(open, step, advice);
     }
 
     /** Promises no more than the search can do: it finds nothing about the state of which it cannot speak. */
     private String advice(InvariantSearch.StopReason ending) {
         boolean isStuck = ending == InvariantSearch.StopReason.STUCK;
         String reason = isStuck ? "inference found no invariants for the open goal" : "inference reached its budget";
+        String next = isStuck
+                ? "state one, and it looks for the rest"
+                : "state an invariant for the open goal, or raise --effort";
+        return advice(stated, reason, next);
+    }
+
+    /** Why a goal is open, and the next step; in place of that, the state of which no lemma can speak, if there is any. */
+    static String advice(ObligationContext<?> stated, String reason, String next) {
         List<String> unspoken = UnspokenFields.of(stated.protocol, stated.system);
-        if (!unspoken.isEmpty()) {
-            return reason + ", and it has no lemmas about " + String.join(", or about ", unspoken)
-                    + "; if the proof depends on that state, all invariants about it must be stated";
-        }
-        return reason
-                + (isStuck
-                        ? "; state one, and it looks for the rest"
-                        : "; state an invariant for the open goal, or raise --effort");
+        return unspoken.isEmpty()
+                ? reason + "; " + next
+                : reason + ", and it has no lemmas about " + String.join(", or about ", unspoken)
+                        + "; if the proof depends on that state, all invariants about it must be stated";
     }
 
     /** Checks and proves lemmas, wherever they come from. */

@@ -33,7 +33,7 @@ import java.util.Optional;
  * store is trusted. In a sequence, the report on a part may stand for obligations. That report has passed this gate
  * too, and a second solver is asked about its proofs with those of the sequence.
  *
- * <p>{@link ReportAssembler} takes the verdicts on claims only as {@link FinalVerdicts}, which only {@link #admit} makes.
+ * <p>{@link ReportAssembler} takes the verdicts on claims only as {@link FinalVerdicts}, which only this class makes.
  * The gate is for these verdicts alone:
  *
  * <ul>
@@ -89,6 +89,11 @@ final class ProofGate {
             throw new AssertionError("these cross-checks have no result: " + checks.missing());
         }
         return new FinalVerdicts(provisional, false);
+    }
+
+    /** The verdicts of a report that does not wait for the cross-checks, and so proves nothing. */
+    static FinalVerdicts beforeChecks(List<ClaimReport> provisional) {
+        return withheld(provisional, "its own obligations have proofs, which are not cross-checked yet");
     }
 
     private static FinalVerdicts withheld(List<ClaimReport> claims, String why) {

@@ -32,9 +32,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final ObligationContext<P> context;
 
     private final FirstRefutation refutation;
+    private final FirstAnswer<P> answer;
 
     /** Generates the obligations, and reads the lemma file. */
-    ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
+    ProofStages(ProofModel<P> model, CrossCheckRunner checks, ReportAssembler<P> reports) {
         VerificationBackend.Setup setup = model.subject().setup();
         boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
         ObligationContext<P> stated = model.withObligations();
@@ -43,6 +44,12 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
         this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
         this.refutation = new FirstRefutation(context);
+        this.answer = new FirstAnswer<>(context, (verdicts, notes) -> reports.ofUnfinished(model, verdicts, notes));
+    }
+
+    /** What the author is told if the stages take long. */
+    FirstAnswer<P> firstAnswer() {
+        return answer;
     }
 
     /**
@@ -147,9 +154,12 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (!attempt.runs().isUndecided() || !isForInference(attempt)) {
             return;
         }
-        attempt.use(
-                new InvariantStrengthening<>(context, attempt.firstProofs().decisions(), attempt.runs()::refutesAfter)
-                        .searched(lemmaFile));
+        attempt.use(new InvariantStrengthening<>(
+                        context,
+                        attempt.firstProofs().decisions(),
+                        attempt.runs()::refutesAfter,
+                        answer::afterFailedInference)
+                .searched(lemmaFile));
         attempt.runs().afterInference();
         if (attempt.proofs().isAllProved()) {
             attempt.exploration().storeIfComplete();
@@ -183,6 +193,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** After an inference that has failed, the report does not wait for the long searches, which seldom change it. */
     private void reportEarly(ProofAttempt<P> attempt, Consumer<ProofAttempt<P>> interim) {
         if (attempt.runs().isUndecided() && isForInference(attempt) && !context.scheduler.isCancelled()) {
+            answer.outdate();
             interim.accept(attempt);
         }
     }

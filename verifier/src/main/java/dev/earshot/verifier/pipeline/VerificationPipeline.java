@@ -93,8 +93,11 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         CrossCheckRunner checks = new CrossCheckRunner(model.subject());
         try {
             // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
-            ProofAttempt<P> attempt =
-                    new ProofStages<>(model, checks).run(soFar -> tellInterim(model, soFar, checks, output));
+            ProofStages<P> stages = new ProofStages<>(model, checks, reports);
+            if (!isPart && !setup.options().quick()) {
+                stages.firstAnswer().schedule();
+            }
+            ProofAttempt<P> attempt = stages.run(soFar -> tellInterim(model, soFar, checks, output));
             return report(model, attempt, checks, output, List.of());
         } catch (AssertionError error) {
             throw checks.causeOf(error);

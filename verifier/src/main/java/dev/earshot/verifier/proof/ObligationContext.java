@@ -52,6 +52,9 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
     public final Session session;
     public final List<ProofObligation> obligations;
 
+    /** The contexts with and without lemmas share it. */
+    public final ProofsSoFar soFar;
+
     /** The refuted claims and decided obligations that were reported; a task may run again after a cancellation. */
     private final Set<Object> reported = ConcurrentHashMap.newKeySet();
 
@@ -81,6 +84,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
         this.progress = setup.progress();
         this.inference = setup.inference();
         this.lemmas = InferredLemmas.NONE;
+        this.soFar = new ProofsSoFar();
         this.culprits = new Culprits(read);
         Instances<P> made = Instances.of(protocol);
         this.instances = new Instances<>(values -> withReading(made.loader().load(values)), made.parameters());
@@ -104,6 +108,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
         this.culprits = stated.culprits;
         this.instances = stated.instances;
         this.lemmas = lemmas;
+        this.soFar = stated.soFar;
         this.system = lemmas.addedTo(stated.system);
         this.prover = scheduler.prover(options.proving());
         this.session = stated.session.about(system, prover);
@@ -190,7 +195,8 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 this::executor,
                 culprits,
                 protocol.type().getName(),
-                told);
+                told,
+                soFar);
     }
 
     /** Searches for runs of the system that have not begun, and end with the verification or once they are needless. */
@@ -208,12 +214,14 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
 
     /** Reports as progress that a run breaks the claim, once. */
     public void tellRefuted(String claim, Trace run) {
+        soFar.refute();
         if (reported.add(claim)) {
             progress.refuted(claim, run);
         }
     }
 
     private void tell(ProofObligation obligation, ObligationReport report) {
+        soFar.decided(obligation, report);
         if (reported.add(obligation)) {
             progress.decided(obligation.claim(), report);
         }

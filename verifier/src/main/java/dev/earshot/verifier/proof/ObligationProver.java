@@ -55,6 +55,7 @@ public final class ObligationProver {
     private final VerificationScheduler scheduler;
     private final CounterexampleVerdicts counterexamples;
     private final BiConsumer<ProofObligation, ObligationReport> told;
+    private final ProofsSoFar soFar;
     private final Remainder remainder;
     private final BoundedObligationCheck boundedCheck;
     private final StoredAttempts store;
@@ -70,6 +71,7 @@ public final class ObligationProver {
      * @param executors run the counterexamples; there is none for an obligation whose goal no code can evaluate
      * @param culprits which tell the part of a claim that is false
      * @param told is given each obligation as soon as it is decided
+     * @param soFar is kept up to date with the attempts and the counterexamples
      */
     public ObligationProver(
             Session session,
@@ -82,7 +84,9 @@ public final class ObligationProver {
             Function<ProofObligation, Optional<Counterexamples<?>>> executors,
             Culprits culprits,
             String className,
-            BiConsumer<ProofObligation, ObligationReport> told) {
+            BiConsumer<ProofObligation, ObligationReport> told,
+            ProofsSoFar soFar) {
+        this.soFar = soFar;
         this.session = session;
         this.obligations = obligations;
         this.options = options;
@@ -97,7 +101,8 @@ public final class ObligationProver {
                 obligations,
                 session.composed(),
                 session.memory(),
-                session.groups().least());
+                session.groups().least(),
+                soFar::notInductive);
         this.store = new StoredAttempts(session, options, results, boundedCheck);
         this.verdicts = new ObligationVerdicts(session, className);
         this.single = new SingleObligationProver(
@@ -242,6 +247,7 @@ public final class ObligationProver {
         Map<ProofObligation, ObligationDecision> decided = new HashMap<>();
         Patience left = patience;
         for (ProofObligation obligation : sharing) {
+            soFar.begin(obligation);
             ObligationDecision decision = decide(obligation, left, budget, broken);
             if (decision.report().verdict() instanceof Verdict.Unknown unknown
                     && !unknown.leaf().isEmpty()) {
@@ -250,6 +256,7 @@ public final class ObligationProver {
             if (!session.isCancelled()) {
                 told.accept(obligation, decision.report());
             }
+            soFar.end(obligation);
             decided.put(obligation, decision);
         }
         return decided;

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,6 +51,8 @@ public final class BoundedObligationCheck {
     /** The obligations that {@link #passes} has seen refuted; which these are depends on timing. */
     private final Set<ProofObligation> seenRefuted = ConcurrentHashMap.newKeySet();
 
+    private final Consumer<ProofObligation> whenRefuted;
+
     private record Glance(ProofSearch.Goal goal, long nanos) {}
 
     /**
@@ -57,6 +60,7 @@ public final class BoundedObligationCheck {
      *
      * @param inferred the proofs that inference has found
      * @param least the smallest group that the constraints allow
+     * @param whenRefuted is given each obligation that is seen to be refuted, from any thread, and perhaps again
      */
     public BoundedObligationCheck(
             Prover prover,
@@ -64,7 +68,9 @@ public final class BoundedObligationCheck {
             List<ProofObligation> obligations,
             ComposedObligations composed,
             ProofMemory inferred,
-            int least) {
+            int least,
+            Consumer<ProofObligation> whenRefuted) {
+        this.whenRefuted = whenRefuted;
         this.composed = composed;
         this.prover = prover;
         this.scheduler = scheduler;
@@ -126,7 +132,10 @@ public final class BoundedObligationCheck {
 
     /** A counterexample to the last form of the obligation that there is to try. */
     private Optional<Outcome.Refuted> finalCounterexample(ProofObligation single) {
-        return counterexample(composed(single).map(ComposedObligation::composed).orElse(single));
+        Optional<Outcome.Refuted> found = counterexample(
+                composed(single).map(ComposedObligation::composed).orElse(single));
+        found.ifPresent(any -> whenRefuted.accept(single));
+        return found;
     }
 
     /**
@@ -146,7 +155,7 @@ public final class BoundedObligationCheck {
             Workers.result(task);
             for (ProofObligation each : group) {
                 if (composed(each).isEmpty()) {
-                    last.put(each, CompletableFuture.completedFuture(counterexample(each)));
+                    last.put(each, CompletableFuture.completedFuture(finalCounterexample(each)));
                 } else if (wanted.test(each)) {
                     last.put(each, scheduler.first("small groups: " + each.name(), () -> finalCounterexample(each)));
                 }
@@ -187,6 +196,7 @@ public final class BoundedObligationCheck {
                 .findFirst()
                 .or(() -> finalCounterexample(obligation).map(any -> obligation));
         refuted.ifPresent(seenRefuted::add);
+        refuted.ifPresent(whenRefuted);
         return refuted.isPresent();
     }
 

@@ -27,6 +27,7 @@ public final class VerificationScheduler implements AutoCloseable {
     private final Workers.Told told;
     private final List<Prover> provers = new ArrayList<>();
     private final CountDownLatch cancelled = new CountDownLatch(1);
+    private final EffortMeter meter = new EffortMeter();
     private final AtomicInteger known = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
 
@@ -84,9 +85,33 @@ public final class VerificationScheduler implements AutoCloseable {
                 .start();
     }
 
-    /** A prover that is cancelled with the verification. */
+    /** A prover that is cancelled with the verification, and whose effort the {@link #meter} counts. */
     public Prover prover(Settings settings) {
-        Prover prover = new Prover(settings);
+        return cancelledWithAll(new Prover(settings, meter::spend));
+    }
+
+    /** One for cross-checks. The meter does not count it, since they run whenever a thread is idle. */
+    public Prover proverForChecks(Settings settings) {
+        return cancelledWithAll(new Prover(settings));
+    }
+
+    /** One that is also cancelled once it has spent so many units in all. The meter does not count them. */
+    public Prover prover(Settings settings, long units) {
+        EffortMeter own = new EffortMeter();
+        Prover prover = new Prover(settings, own::spend);
+        own.whenReached(units, () -> {
+            prover.cancel();
+            return true;
+        });
+        return cancelledWithAll(prover);
+    }
+
+    /** The effort of the proofs, of inference, and of the solver's searches for runs. */
+    public EffortMeter meter() {
+        return meter;
+    }
+
+    private Prover cancelledWithAll(Prover prover) {
         synchronized (provers) {
             provers.add(prover);
         }

@@ -183,8 +183,7 @@ final class FiniteSolver {
         boolean isSymmetric = isQuick && !tried.hasRing();
         Structure domains = tried.structure();
         return z3.unlessCancelled(CANCELLED, context -> {
-            Grounding grounding =
-                    new Grounding(context, domains, flattening.pinned(), tried, isSymmetric, z3::isCancelled);
+            Grounding grounding = new Grounding(context, domains, flattening.pinned(), tried, isSymmetric, z3);
             Solver solver = isQuick ? context.mkSimpleSolver() : context.mkSolver();
             grounding.limitTo(gateFactor * units);
             try {

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
 /**
@@ -81,11 +80,17 @@ final class Grounding {
     /** So many parts of a goal are searched for witnesses. A part that is shared counts each time. */
     private static final int MOST_OPENED = 5_000;
 
+    /** The price of writing out a gate or an instance, in the solver's units. */
+    private static final long PRICE = 20;
+
+    /** The meter is told of so many units at once. */
+    private static final long BATCH = 10_000;
+
     private final Structure domains;
     private final Map<Function, Value> pinned;
     private final SearchDomains ranges;
     private final boolean isSymmetric;
-    private final BooleanSupplier cancelled;
+    private final Z3 z3;
     private final Logic logic;
     private final GroundArithmetic numbers;
     private final Map<Var, Value> environment = new HashMap<>();
@@ -97,6 +102,9 @@ final class Grounding {
 
     private int opened;
 
+    /** The units that the meter was told of. */
+    private long charged;
+
     private long mostExcess = Long.MAX_VALUE;
 
     /**
@@ -104,7 +112,7 @@ final class Grounding {
      *
      * @param isSymmetric whether no process is special. What is fixed to be a certain process is then left open, so
      *     there may be more structures. The formulas must not speak of the ring.
-     * @param cancelled once it holds, the methods throw what Z3 throws then: writing out may take longer than solving
+     * @param z3 once it is cancelled, the methods throw what Z3 throws then: writing out may take longer than solving
      */
     Grounding(
             Context context,
@@ -112,8 +120,8 @@ final class Grounding {
             Map<Function, Value> pinned,
             SearchDomains ranges,
             boolean isSymmetric,
-            BooleanSupplier cancelled) {
-        this.cancelled = cancelled;
+            Z3 z3) {
+        this.z3 = z3;
         this.isSymmetric = isSymmetric;
         this.domains = domains;
         this.pinned = pinned;
@@ -229,7 +237,12 @@ final class Grounding {
         return logic.gates() - GATES_PER_INSTANCE * done.size();
     }
 
-    private void requireWithinLimit() {
+    private void chargeWithinLimit() {
+        long untold = PRICE * ((long) logic.gates() + done.size()) - charged;
+        if (untold >= BATCH) {
+            charged += untold;
+            z3.charge(untold);
+        }
         if (excess() > mostExcess) {
             throw new TooLarge();
         }
@@ -256,7 +269,7 @@ final class Grounding {
         if (known == null) {
             known = term instanceof Apply apply ? application(apply) : binding((Bind) term);
             done.put(instance, known);
-            requireWithinLimit();
+            chargeWithinLimit();
         }
         return known;
     }
@@ -381,7 +394,7 @@ final class Grounding {
 
     /** The function at arguments of which the first few are concrete: the rest is looked up case by case. */
     private Denotation call(Function function, List<Term> terms, List<Value> arguments) {
-        if (cancelled.getAsBoolean()) {
+        if (z3.isCancelled()) {
             throw new Z3Exception("cancelled");
         }
         int index = arguments.size();
@@ -396,7 +409,7 @@ final class Grounding {
             longer.add(entry.getKey());
             Denotation value = call(function, terms, longer);
             result = result == null ? value : ite(entry.getValue(), value, result);
-            requireWithinLimit();
+            chargeWithinLimit();
         }
         return result;
     }

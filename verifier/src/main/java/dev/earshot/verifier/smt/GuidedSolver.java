@@ -61,6 +61,8 @@ final class GuidedSolver {
             ClauseTranslation translation = new ClauseTranslation(context);
             Solver solver = filled(solver(context, guidance), clauses, translation);
             Check check = z3.check(context, solver, params(context, guidance), units);
+            // with quantifiers a unit takes about three times as long
+            z3.charge(2 * check.effort());
             Reference.reachabilityFence(translation);
             return check.verdict() == Check.Verdict.SATISFIABLE
                     ? new Check(Check.Verdict.UNKNOWN, check.effort(), "no further instances help")

@@ -147,7 +147,7 @@ public final class IncrementalModelFinder implements AutoCloseable {
                 new Flattening(new Sequent("search", List.of(), new Labelled("none", Literal.FALSE)));
         final Map<Function, Value> pinned = new HashMap<>();
         final Structure empty = domains.structure();
-        final Grounding grounding = new Grounding(context, empty, pinned, domains, !domains.hasRing(), z3::isCancelled);
+        final Grounding grounding = new Grounding(context, empty, pinned, domains, !domains.hasRing(), z3);
         /** For each formula, a proposition that implies it. */
         final Map<Term, BoolExpr> switches = new HashMap<>();
 

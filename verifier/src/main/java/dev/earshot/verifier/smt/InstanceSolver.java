@@ -30,6 +30,9 @@ final class InstanceSolver {
     /** In small groups all thresholds coincide, and the models lack instances that no proof needs. */
     private static final int LARGE_GROUP = 61;
 
+    /** So many units of the search for instances take as long as one of the solver. */
+    private static final long SEARCHED_PER_UNIT = 2;
+
     private final Z3 z3;
 
     /**
@@ -133,7 +136,9 @@ final class InstanceSolver {
                             check.limit());
                 }
                 if (check.verdict() == Check.Verdict.SATISFIABLE) {
+                    long earlier = search.effort();
                     more = lackedByModel();
+                    z3.charge((search.effort() - earlier) / SEARCHED_PER_UNIT);
                     if (more.isEmpty() && effort() < units) {
                         return failure("no further instances help", Check.Limit.NONE);
                     }

@@ -56,8 +56,19 @@ public final class Prover {
      * @throws AssertionError if another version of Z3 than the pinned one is loaded
      */
     public Prover(Settings settings) {
+        this(settings, units -> {});
+    }
+
+    /**
+     * The same, which tells its effort as it goes, from the thread that spends it. Besides the solver's units, that has fixed
+     * prices for the work of putting questions to it.
+     *
+     * @hidden
+     */
+    @Internal
+    public Prover(Settings settings, LongConsumer meter) {
         this.settings = settings;
-        this.z3 = new Z3();
+        this.z3 = new Z3(meter);
         this.guided = new GuidedSolver(z3);
         this.finite = new FiniteSolver(z3);
     }
@@ -370,14 +381,6 @@ public final class Prover {
     }
 
     /**
-     * Searches for a structure of n processes in which the hypotheses hold: if there is one, they are not
-     * contradictory.
-     */
-    public SearchResult satisfiable(String name, List<Labelled> hypotheses, int n) {
-        return finite.satisfy(name, hypotheses, n, settings.finite().perCheck());
-    }
-
-    /**
      * The same for a structure that only illustrates an open goal. If large numbers are only bounds, as in a guard against
      * an overflow, no integer near them is tried.
      *
@@ -387,6 +390,14 @@ public final class Prover {
     public SearchResult illustrate(Sequent sequent, int n) {
         return finite.refuteWithinBounds(sequent, n, settings.finite().perCheck())
                 .orElseGet(() -> refute(sequent, n));
+    }
+
+    /**
+     * Searches for a structure of n processes in which the hypotheses hold: if there is one, they are not
+     * contradictory.
+     */
+    public SearchResult satisfiable(String name, List<Labelled> hypotheses, int n) {
+        return finite.satisfy(name, hypotheses, n, settings.finite().perCheck());
     }
 
     /**

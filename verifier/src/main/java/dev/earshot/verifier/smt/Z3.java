@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 
 /** Z3 contexts: the right version, one per call, closed always, interruptible from another thread. */
 final class Z3 {
@@ -31,13 +32,18 @@ final class Z3 {
     /** What every check gives from {@link #cancel} on, before anything is built for it. */
     static final Check CANCELLED = unknown("cancelled", 0);
 
-    private final Set<Context> open = ConcurrentHashMap.newKeySet();
+    /** The price of making a context and a solver, and of freeing them. */
+    private static final long CONTEXT = 10_000;
+
+    /** By open context, the units that it has used. Z3 counts those of all its checks together. */
+    private final Map<Context, Long> open = new ConcurrentHashMap<>();
     /** In which the solver is still at work, on a thread that was left behind. */
     private final Set<Context> abandoned = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger stoppedByClock = new AtomicInteger();
     private final Duration least;
     private final long pace;
+    private final LongConsumer meter;
     private volatile boolean cancelled;
 
     /** What is done with a context. */
@@ -46,7 +52,12 @@ final class Z3 {
     }
 
     Z3() {
-        this(Duration.ofSeconds(10), UNITS_PER_MILLISECOND);
+        this(units -> {});
+    }
+
+    /** @param meter is told the units of each check, and the prices of the work around it */
+    Z3(LongConsumer meter) {
+        this(Duration.ofSeconds(10), UNITS_PER_MILLISECOND, meter);
     }
 
     /**
@@ -54,6 +65,11 @@ final class Z3 {
      * @param pace how many units a check is to use at least in a millisecond
      */
     Z3(Duration least, long pace) {
+        this(least, pace, units -> {});
+    }
+
+    private Z3(Duration least, long pace, LongConsumer meter) {
+        this.meter = meter;
         this.least = least;
         this.pace = pace;
         String version = loaded();
@@ -99,8 +115,9 @@ final class Z3 {
     }
 
     <R> R in(Context context, Use<R> use) {
-        open.add(context);
+        open.put(context, 0L);
         try {
+            charge(CONTEXT);
             return use.with(context);
         } finally {
             close(context);
@@ -110,7 +127,7 @@ final class Z3 {
     /** A context for many calls, which the caller gives to {@link #close}. */
     Context opened() {
         Context context = new Context();
-        open.add(context);
+        open.put(context, 0L);
         return context;
     }
 
@@ -127,9 +144,9 @@ final class Z3 {
     /** Makes all running and later checks answer unknown; callable from any thread. */
     void cancel() {
         cancelled = true;
-        open.forEach(context -> {
+        open.keySet().forEach(context -> {
             synchronized (context) {
-                if (open.contains(context)) {
+                if (open.containsKey(context)) {
                     interrupt(context);
                 }
             }
@@ -142,6 +159,11 @@ final class Z3 {
         } catch (Z3Exception ofAnotherCall) {
             // the binding reports the context's last error, which the interrupted thread may just have set
         }
+    }
+
+    /** Tells the meter of work that the solver does not count. No budget of a check includes it. */
+    void charge(long units) {
+        meter.accept(units);
     }
 
     boolean isCancelled() {
@@ -200,7 +222,7 @@ final class Z3 {
             return unknown("the solver did not return after " + millis / 1_000 + " s and was abandoned", 0);
         }
         long effort = effort(solver.getStatistics());
-        return switch (status.get()) {
+        Check check = switch (status.get()) {
             case UNSATISFIABLE -> new Check(Check.Verdict.UNSATISFIABLE, effort, "");
             case SATISFIABLE -> new Check(Check.Verdict.SATISFIABLE, effort, "");
             case UNKNOWN ->
@@ -208,6 +230,10 @@ final class Z3 {
                         ? unknown("cancelled", effort)
                         : unknown(solver.getReasonUnknown(), effort, units, late.get(), millis);
         };
+        long before = open.getOrDefault(context, effort);
+        open.replace(context, effort);
+        charge(Math.max(0, effort - before));
+        return check;
     }
 
     /**

@@ -81,7 +81,10 @@ class InvariantStrengtheningTest {
                     scheduler,
                     setup);
             return new InvariantStrengthening<>(
-                            stated, stated.proofs(stated.prover).decide(Set.of()), any -> false)
+                            stated,
+                            stated.proofs(stated.prover).decide(Set.of()),
+                            any -> false,
+                            (open, step, advice) -> {})
                     .proved(lemmas, Optional.empty(), List.of());
         }
     }

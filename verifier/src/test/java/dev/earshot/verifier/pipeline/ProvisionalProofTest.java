@@ -26,6 +26,7 @@ import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofsSoFar;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.ProofSearch;
@@ -140,7 +141,8 @@ class ProvisionalProofTest {
                             new Counterexamples<>(Instances.of(protocol).loader(), system)),
                     new Culprits(system),
                     "Planted",
-                    (obligation, report) -> {});
+                    (obligation, report) -> {},
+                    new ProofsSoFar());
 
             assertThat(proofs.attempt(() -> {}, all -> wasProved.set(true))).isEmpty();
         }

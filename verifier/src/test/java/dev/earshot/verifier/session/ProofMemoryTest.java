@@ -21,6 +21,7 @@ import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ObligationDecision;
 import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.proof.ProofsSoFar;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -187,7 +188,8 @@ class ProofMemoryTest {
                             any -> Optional.empty(),
                             new Culprits(system),
                             "Planted",
-                            (decided, report) -> {})
+                            (decided, report) -> {},
+                            new ProofsSoFar())
                     .decide(Set.of())
                     .byObligation()
                     .get(obligation);

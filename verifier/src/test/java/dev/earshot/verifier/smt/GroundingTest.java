@@ -26,8 +26,7 @@ class GroundingTest {
         Z3 z3 = new Z3();
 
         String outcome = z3.unlessCancelled("ended", context -> {
-            Grounding grounding =
-                    new Grounding(context, domains.structure(), Map.of(), domains, false, z3::isCancelled);
+            Grounding grounding = new Grounding(context, domains.structure(), Map.of(), domains, false, z3);
             z3.cancel();
             return grounding.proposition(all).toString();
         });

@@ -174,7 +174,7 @@ final class GoalProver {
         if (outcome instanceof Outcome.Proved) {
             budget.extendGoal();
         }
-        budget.spend((attempt == Attempt.BRIEF ? 2 : 1) * (InferenceBudget.PROOF + outcome.effort()));
+        budget.spend((attempt == Attempt.BRIEF ? 2 : 1) * (InferenceBudget.PROOF + outcome.effort()), outcome.effort());
         return outcome;
     }
 }

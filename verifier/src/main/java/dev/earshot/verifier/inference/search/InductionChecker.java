@@ -270,7 +270,7 @@ final class InductionChecker implements AutoCloseable {
         List<Term> given = Stream.concat(formulas.stream().map(it -> weighed(it, group)), group.premises().stream())
                 .toList();
         IncrementalModelFinder.Answer answer = solver.refute(given, weighed(goal, group), times);
-        budget.spend(InferenceBudget.question(answer));
+        budget.spend(InferenceBudget.question(answer), answer.effort());
         Set<Term> conflict = formulas.stream()
                 .filter(it -> answer.conflict().contains(weighed(it, group)))
                 .collect(Collectors.toSet());
@@ -351,7 +351,7 @@ final class InductionChecker implements AutoCloseable {
         }
         BlockStepSearch.Result search = BlockStepSearch.refute(
                 prover, system, goal.form.round(), goals.sequent(goal, goal.assumed()), InferenceBudget.AMONG_BLOCKS);
-        budget.spend(search.effort());
+        budget.spend(search.effort(), search.effort());
         return search.counterexample().isPresent();
     }
 

@@ -3,6 +3,7 @@ package dev.earshot.verifier.inference.search;
 import dev.earshot.verifier.formula.structure.EvaluationMeter;
 import dev.earshot.verifier.smt.IncrementalModelFinder;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Counts the work of a search in the solver's units of effort. Work in Java is charged at fixed prices, so that the
@@ -53,6 +54,14 @@ final class InferenceBudget {
     private long grace;
 
     private long spent;
+
+    /** The part of that which the solver has counted itself. */
+    private long solving;
+
+    /** How much of the other work the listener was told of. */
+    private long told;
+
+    private LongConsumer worked = units -> {};
     private int setbacks;
     private EvaluationMeter evaluations = new EvaluationMeter();
 
@@ -71,6 +80,11 @@ final class InferenceBudget {
     /** Charges for all that the meter counts. */
     void include(EvaluationMeter meter) {
         evaluations = meter;
+    }
+
+    /** Has the listener told of all work but the solver's, as it is done. */
+    void tell(LongConsumer listener) {
+        worked = listener;
     }
 
     /**
@@ -109,9 +123,22 @@ final class InferenceBudget {
         spent += more;
     }
 
+    /**
+     * The same as {@link #spend(long)}, for a question to the solver.
+     *
+     * @param effort the part of the price that the solver has counted
+     */
+    void spend(long price, long effort) {
+        solving += effort;
+        spend(price);
+    }
+
     /** @throws BudgetSpentException if there are not so many units left */
     void spend(long more) {
         spent += more;
+        long untold = spent() - solving - told;
+        told += untold;
+        worked.accept(untold);
         if (spent() > limit || isCancelled()) {
             throw new BudgetSpentException();
         }

@@ -182,6 +182,7 @@ public final class InvariantSearch {
         StateAccessPaths parts = new StateAccessPaths(protocol, system);
         ClauseGrammar grammar = DeepStack.call(() -> new ClauseGrammar(system, parts));
         budget.include(grammar.work);
+        budget.tell(progress::worked);
         Map<Integer, List<Protocol<P>>> made = new HashMap<>();
         IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
         InductionGoals goals = new InductionGoals(system.unguided());

@@ -22,6 +22,9 @@ public interface InvariantSearchListener extends Workers.Told {
      */
     default void pursues(ProofObligation obligation, LongSupplier spent) {}
 
+    /** The search has done work that no solver counts, at its price in the solver's units. */
+    default void worked(long units) {}
+
     /** The prover begins its long attempts at the lemma with this name; without a name, it has ended them. */
     default void triesAtLength(Optional<String> lemma) {}
 

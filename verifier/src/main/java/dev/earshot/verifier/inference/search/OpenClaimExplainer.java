@@ -9,6 +9,7 @@ import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -20,10 +21,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Finds a step that shows why a claim stays open. A state that merely violates a property would teach nothing. */
-final class OpenClaimExplainer {
+public final class OpenClaimExplainer {
+    /** A step of fewer processes seldom shows what an invariant has to say. */
+    private static final int FEWEST = 2;
+
     private OpenClaimExplainer() {}
+
+    /**
+     * The goal with a step in the two smallest groups, if the prover finds one. If possible, its first state satisfies the
+     * lemmas and all properties.
+     */
+    public static InvariantSearch.FirstOpenGoal inSmallestGroups(
+            ProofObligation open, RoundSystem system, List<GuidedClaim> lemmas, Prover prover, SmallestGroups groups) {
+        List<GuidedClaim> believed = Stream.concat(
+                        lemmas.stream(), system.claims().stream().filter(ProofGraph::isProperty))
+                .toList();
+        return of(
+                open,
+                system,
+                round -> believed.stream()
+                        .flatMap(it -> it.at(round).stream())
+                        .map(StatedClaim.At::formula)
+                        .toList(),
+                prover,
+                groups.allowed().stream().filter(n -> n >= FEWEST).limit(2).toList());
+    }
 
     /** @param believed what the first state should satisfy besides the invariants, by its round */
     static InvariantSearch.FirstOpenGoal of(
