@@ -24,7 +24,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
     private final SplittableRandom arrivals = new SplittableRandom(1);
     private long proposed;
     private long finished;
-    private long begunToFinish;
+    private long decided;
 
     private LoadedGroup(Protocol<P> protocol, Parameters parameters) {
         this.simulation = parameters.simulation(
@@ -45,8 +45,8 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
         return 300 / (group.now() - warm);
     }
 
-    private void keepTenOpenUntil(int decided) {
-        while (finished < decided) {
+    private void keepTenOpenUntil(int count) {
+        while (finished < count) {
             while (open() < 10) {
                 propose();
             }
@@ -95,7 +95,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
 
     /** How many instances no process has a result of. */
     long undecided() {
-        return proposed - begunToFinish;
+        return proposed - decided;
     }
 
     long finished() {
@@ -113,6 +113,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
     private final class Outcomes implements Instance<P> {
         private final long number;
         private int missing = inputs.size();
+        private boolean isDecided;
 
         Outcomes(long number) {
             this.number = number;
@@ -120,17 +121,22 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
 
         @Override
         public void output(int process, int round, Object value) {
-            absent(process);
+            hasResult(process);
         }
 
         @Override
         public void learned(int process, int from, Object value) {
+            hasResult(process);
+        }
+
+        private void hasResult(int process) {
+            decided += isDecided ? 0 : 1;
+            isDecided = true;
             absent(process);
         }
 
         @Override
         public void absent(int process) {
-            begunToFinish += missing == inputs.size() ? 1 : 0;
             if (--missing == 0) {
                 finished++;
                 simulation.over(number);
