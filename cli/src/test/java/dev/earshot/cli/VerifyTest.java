@@ -309,16 +309,6 @@ class VerifyTest {
         assertThat(ran.exit()).isZero();
     }
 
-    @Test
-    void a_name_cannot_add_a_verdict_to_the_report() throws IOException {
-        Ran ran = hasty("\"agreement\"", "\"agreement\\nPROVED  Hasty\"");
-
-        assertThat(ran.both())
-                .contains("a line of the name at Hasty.java:25 begins like a verdict")
-                .doesNotContain("PROVED");
-        assertThat(ran.exit()).isEqualTo(3);
-    }
-
     @Tag("medium")
     @Test
     void a_false_claim_that_is_not_selected_does_not_stop_inference() throws IOException {

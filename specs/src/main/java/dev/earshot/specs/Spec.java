@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -45,10 +44,6 @@ public final class Spec<P> {
 
     /** The names that reports reserve for exceptions and for nondeterministic code. */
     private static final Set<String> TAKEN = Set.of("definedness", "determinism", "every operation is defined");
-
-    /** A line break in a name, after which a report would seem to give an answer. */
-    private static final Pattern VERDICT_LINE =
-            Pattern.compile("\\R\\h*(PROVED|REACHED|EXPLORED|SAMPLED|REFUTED|FAILED|RESULT)\\b");
 
     final Set<String> names = new HashSet<>();
     final List<Constraint<P>> constraints = new ArrayList<>();
@@ -373,10 +368,6 @@ public final class Spec<P> {
         if (TAKEN.contains(name)) {
             throw new ProtocolException("the name \"" + name + "\" at " + ProtocolException.place(caller())
                     + " is reserved for a built-in check; choose another one");
-        }
-        if (VERDICT_LINE.matcher(name).find()) {
-            throw new ProtocolException("a line of the name at " + ProtocolException.place(caller())
-                    + " begins like a verdict, which would falsify reports; write the name on one line");
         }
         if (!names.add(name)) {
             throw new ProtocolException(
