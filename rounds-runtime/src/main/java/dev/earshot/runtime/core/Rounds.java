@@ -897,7 +897,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (!announce && !isTimed() && teachesPolicy() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
             timing.observe(round, kind, now);
         }
-        if (armed) {
+        if (armed || expired) {
             noteWait(cause);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;
