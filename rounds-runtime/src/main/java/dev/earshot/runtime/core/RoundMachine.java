@@ -52,6 +52,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         SUSPECTED,
         RECONNECTED,
         RELEASED,
+        ROUSED,
         SPARED
     }
 
@@ -118,6 +119,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case SUSPECTED -> settleAnew();
                 case RECONNECTED -> resetBackoff();
                 case RELEASED -> release((Long) content);
+                case ROUSED -> takePart();
                 case SPARED -> lingerLonger();
             }
         } catch (Throwable thrown) {
@@ -344,6 +346,27 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     @Internal
     public void startDormant() {
         isDormant = true;
+    }
+
+    /**
+     * A {@linkplain #startDormant dormant} process sends its first messages. Its timeouts stay held.
+     *
+     * @hidden
+     */
+    @Internal
+    public void rouse(long time) {
+        at(time);
+        on(Trigger.ROUSED, context.self.index(), current, null, null);
+    }
+
+    /**
+     * Whether the process has its result, and sends unasked after each usual timeout.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean repeatsSoon() {
+        return isRunning() && lingersBriefly();
     }
 
     /**

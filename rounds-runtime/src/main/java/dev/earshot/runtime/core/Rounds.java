@@ -467,6 +467,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
+    /** Another process has begun the instance. */
+    void takePart() {
+        endDormancy();
+        settle();
+    }
+
     private void endDormancy() {
         if (isDormant) {
             isDormant = false;
@@ -648,6 +654,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         return afterwards.isQuiet()
                 && outbound.wasBroadcast(current - 1)
                 && others.isPartlyIn(current - 1, context.self.index(), effects.suspected());
+    }
+
+    boolean lingersBriefly() {
+        return afterwards.isQuiet() && !lingersLonger;
     }
 
     /** The process has its result, and others probably have its messages in their queues. */

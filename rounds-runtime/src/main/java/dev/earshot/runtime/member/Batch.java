@@ -1,6 +1,6 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.progress.Timestamps;
+import dev.earshot.runtime.progress.PaceReport;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -26,8 +26,8 @@ public final class Batch {
     /** The delay of each entry in nanoseconds; null if nothing is delayed. */
     long[] delays;
 
-    /** They arrive with the first entry; usually null. */
-    Timestamps timestamps;
+    /** It arrives with the first entry; usually null. */
+    PaceReport report;
 
     Batch(int capacity) {
         this.kinds = new byte[capacity];

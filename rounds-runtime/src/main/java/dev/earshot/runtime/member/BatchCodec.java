@@ -6,8 +6,11 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.api.Internal;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Writes and reads the batches of one algorithm as bytes. It is not thread-safe.
@@ -102,25 +105,42 @@ public final class BatchCodec {
         return batch;
     }
 
-    /** Whether the batch measures a round trip. */
-    public static boolean hasTimestamps(Batch batch) {
-        return batch.timestamps != null;
+    /** Whether the batch carries a report for the window of its receiver. */
+    public static boolean hasReport(Batch batch) {
+        return batch.report != null;
     }
 
-    /** The batch is for a member that cannot read timestamps. */
-    public static void dropTimestamps(Batch batch) {
-        batch.timestamps = null;
+    /** The batch is for a member that cannot read reports. */
+    public static void dropReport(Batch batch) {
+        batch.report = null;
     }
 
-    /** Writes the timestamps, which the batch must have. */
-    public static void writeTimestamps(Batch batch, ByteWriter out) {
-        out.writeNumber(batch.timestamps.sent());
-        out.writeNumber(batch.timestamps.echo());
+    /** Writes the report, which the batch must have. */
+    public static void writeReport(Batch batch, ByteWriter out) {
+        PaceReport report = batch.report;
+        out.writeNumber(report.timestamps().sent());
+        out.writeNumber(report.timestamps().echo());
+        out.writeByte(report.isBounded() ? 1 : 0);
+        out.writeNumber(report.begun().size());
+        long last = 0;
+        for (long number : report.begun()) {
+            out.writeNumber(number - last);
+            last = number;
+        }
     }
 
-    /** Gives the batch the timestamps that were written. */
-    public static void readTimestamps(Batch batch, ByteReader in) {
-        batch.timestamps = new Timestamps(in.readNumber(), in.readNumber());
+    /** Gives the batch the report that was written. */
+    public static void readReport(Batch batch, ByteReader in) {
+        Timestamps timestamps = new Timestamps(in.readNumber(), in.readNumber());
+        boolean isBounded = in.readChoice(1) == 1;
+        long count = in.readNumber(0, PaceReport.MOST_BEGUN);
+        List<Long> begun = new ArrayList<>();
+        long number = 0;
+        while (begun.size() < count) {
+            number += in.readNumber();
+            begun.add(number);
+        }
+        batch.report = new PaceReport(timestamps, isBounded, begun);
     }
 
     /** Writes the injected delays. */

@@ -6,7 +6,7 @@ import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.policy.SynchroniserSignal;
-import dev.earshot.runtime.progress.Timestamps;
+import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -30,8 +30,8 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
     private record Start<P extends RoundProcess<?, ?>>(
             long at, long number, @Nullable Object input, Instance<P> instance) {}
 
-    /** The payload of the first message of a batch with timestamps, which wait as long as that message. */
-    private record Timed(Timestamps timestamps, @Nullable Object payload) {}
+    /** The payload of the first message of a batch with a report, which waits as long as that message. */
+    private record Reported(PaceReport report, @Nullable Object payload) {}
 
     private record Post(
             MemberOutbox outbox,
@@ -111,9 +111,8 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
         boolean free = now >= busyUntil && computing == 0 && !isSyncing();
         for (int i = 0; i < batch.size; i++) {
             long delay = batch.delay(i);
-            Object payload = i == 0 && batch.timestamps != null
-                    ? new Timed(batch.timestamps, batch.payloads[i])
-                    : batch.payloads[i];
+            Object payload =
+                    i == 0 && batch.report != null ? new Reported(batch.report, batch.payloads[i]) : batch.payloads[i];
             if (!free || delay > 0) {
                 delayed.add(now + delay, from, batch.kinds[i], batch.instances[i], batch.rounds[i], payload);
             } else {
@@ -124,9 +123,9 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
 
     private void handle(
             MemberMachine<P> member, int from, byte kind, long number, int round, @Nullable Object payload) {
-        if (payload instanceof Timed timed) {
-            member.handle(from, timed.timestamps());
-            member.handle(from, kind, number, round, timed.payload());
+        if (payload instanceof Reported reported) {
+            member.handle(from, reported.report());
+            member.handle(from, kind, number, round, reported.payload());
         } else {
             member.handle(from, kind, number, round, payload);
         }

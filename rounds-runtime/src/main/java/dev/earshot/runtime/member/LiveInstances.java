@@ -4,6 +4,7 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.Timing.Stragglers;
+import dev.earshot.runtime.progress.PaceReports;
 import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
@@ -34,6 +35,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
     private final RetryWindow<P> window;
     private final boolean hasWindow;
+    /** Null unless the member has a window. */
+    private final PaceReports reports;
+
     private UsedNumbers used = new UsedNumbers();
 
     LiveInstances(
@@ -45,7 +49,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             Turn<P> turn,
             Deadlines<P> deadlines,
             Lingering<P> done,
-            Outcomes<P> outcomes) {
+            Outcomes<P> outcomes,
+            PaceReports reports) {
         this.context = context;
         this.mostLive = mostLive;
         this.seed = seed;
@@ -55,7 +60,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
         this.window = new RetryWindow<>(
-                turn, new WindowSize(context.roundTrips()), live::all, live::size, this::reclaimIfEnded);
+                turn, new WindowSize(context.roundTrips()), reports, live::all, live::size, this::reclaimIfEnded);
+        this.reports = reports;
         this.hasWindow = context.roundTrips() != null;
         this.archive = archive;
         this.stragglers = new Stragglers(context);
@@ -94,10 +100,26 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         live.add(it);
         if (window.isFull()) {
             it.machine.startDormant();
+        } else if (hasWindow) {
+            reports.begun(number);
         }
         turn.of(it).start(input, coins(number), turn.clock());
         reclaimIfEnded(it);
         return true;
+    }
+
+    /** Another member has begun the instance, and its timers run. So this one takes part, also without a place. */
+    void begunElsewhere(long number) {
+        LiveInstance<P> it = get(number);
+        if (it != null && it.machine.isDormant()) {
+            reports.begun(number);
+            turn.of(it).rouse(turn.clock());
+            reclaimIfEnded(it);
+        }
+    }
+
+    WindowSize.Lag lagOf(int process) {
+        return hasWindow ? window.lagOf(process) : WindowSize.Lag.NONE;
     }
 
     void adopt(long number, Object result) {
@@ -157,7 +179,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
                 return;
             }
             it.machine.expectWait(window.expectedWait(it));
-        } else if (window.stopsWaiting(it)) {
+        } else if (window.stopsWaiting(it) || (hasWindow && window.sparesQueues(it))) {
             reclaimIfEnded(it);
             return;
         }

@@ -25,8 +25,8 @@ interface MemberInterceptor<P extends RoundProcess<?, ?>> {
     }
 
     default void receive(MemberMachine<P> member, int from, Batch batch, long now) {
-        if (batch.timestamps != null) {
-            member.handle(from, batch.timestamps);
+        if (batch.report != null) {
+            member.handle(from, batch.report);
         }
         for (int i = 0; i < batch.size; i++) {
             member.handle(from, batch.kinds[i], batch.instances[i], batch.rounds[i], batch.payloads[i]);

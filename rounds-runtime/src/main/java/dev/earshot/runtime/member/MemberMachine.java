@@ -5,7 +5,9 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.progress.Timestamps;
+import dev.earshot.runtime.progress.PaceReport;
+import dev.earshot.runtime.progress.PaceReports;
+import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -43,6 +45,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Lingering<P> done = new Lingering<>();
     private final MemberInterceptor<P> environment;
     private final int timersPerTick;
+    /** Null unless the member has a window. */
+    private final PaceReports reports;
 
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
@@ -205,11 +209,21 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.context = ports.context;
         this.environment = ports.environment();
         this.timersPerTick = ports.timersPerTick;
-        this.outbox = new MemberOutbox(context.n(), environment, ports.transport, context.roundTrips());
+        this.reports = context.roundTrips() == null ? null : new PaceReports(context.roundTrips());
+        this.outbox = new MemberOutbox(context.n(), environment, ports.transport, reports);
         this.outcomes = new Outcomes<>(self(), context::copyOfResult);
         this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
         this.live = new LiveInstances<>(
-                context, ports.mostLive, ports.archive(), ports.retains, ports.seed, turn, deadlines, done, outcomes);
+                context,
+                ports.mostLive,
+                ports.archive(),
+                ports.retains,
+                ports.seed,
+                turn,
+                deadlines,
+                done,
+                outcomes,
+                reports);
         Joining<P> joining = ports.joining;
         this.router = new MessageRouter<>(
                 context,
@@ -275,22 +289,35 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         live.recover(kept, instances);
     }
 
-    /** Handles a batch, whose sender is then not suspected. The transport vouches for that sender. */
+    /** Handles a batch, whose sender is then not taken for silent. The transport vouches for that sender. */
     public void receive(int from, Batch batch, long now) {
         turn.at(now);
         if (up) {
             turn.heard(from);
-            if (turn.suspected().contains(from)) {
-                suspect(turn.suspected().without(Pid.of(from)), now);
+            if (turn.silent().contains(from)) {
+                suspect(turn.silent().without(Pid.of(from)), now);
             }
             environment.receive(this, from, batch, now);
         }
         outbox.reuse(batch);
     }
 
-    void handle(int from, Timestamps timestamps) {
-        if (context.roundTrips() != null && from >= 0 && from < context.n()) {
-            context.roundTrips().received(from, timestamps, turn.clock());
+    void handle(int from, PaceReport report) {
+        if (reports != null && from >= 0 && from < context.n() && from != self()) {
+            reports.received(from, report, turn.clock());
+            suspectIfBuried(Pid.of(from));
+            report.begun().forEach(live::begunElsewhere);
+        }
+    }
+
+    /** A member that answers later than any timeout is as good as crashed, and would cost the others more than that. */
+    private void suspectIfBuried(Pid member) {
+        boolean isBuried = live.lagOf(member.index()) == WindowSize.Lag.BURIED;
+        if (isBuried && !turn.buried().contains(member)) {
+            turn.suspect(turn.silent(), turn.buried().with(member));
+            reconsiderAt = Math.min(reconsiderAt, turn.now());
+        } else if (!isBuried && turn.buried().contains(member)) {
+            turn.suspect(turn.silent(), turn.buried().without(member));
         }
     }
 
@@ -306,13 +333,13 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
      */
     public void suspect(PidSet silent, long now) {
         turn.at(now);
-        if (up && !silent.equals(turn.suspected())) {
+        if (up && !silent.equals(turn.silent())) {
             if (silent.bound() > context.n() || silent.contains(self())) {
                 throw new IllegalArgumentException(context.self() + " cannot suspect " + silent
                         + "; it suspects only others of p0..p" + (context.n() - 1));
             }
-            boolean back = context.isCutOff(turn.suspected()) && !context.isCutOff(silent);
-            turn.suspect(silent);
+            boolean back = context.isCutOff(turn.silent()) && !context.isCutOff(silent);
+            turn.suspect(silent, turn.buried());
             if (live.size() > 0 && (back || !silent.isEmpty())) {
                 reconnected |= back;
                 reconsiderAt = Math.min(reconsiderAt, now);
@@ -394,7 +421,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /** The process stops at once and forgets everything, results that it has not told included. */
     public void crash() {
         up = false;
-        turn.suspect(PidSet.empty());
+        turn.suspect(PidSet.empty(), PidSet.empty());
         reconsiderAt = Long.MAX_VALUE;
         reconnected = false;
         outcomes.loseResults();

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.progress.RoundTrips;
-import dev.earshot.runtime.progress.Timestamps;
+import dev.earshot.runtime.progress.PaceReport;
+import dev.earshot.runtime.progress.PaceReports;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
@@ -10,7 +10,7 @@ final class MemberOutbox {
     private final MemberInterceptor<?> environment;
     private final Transport transport;
     /** Null unless the member has a window. */
-    private final RoundTrips roundTrips;
+    private final PaceReports reports;
 
     private final Batch[] outgoing;
     private final int[] capacities;
@@ -21,11 +21,11 @@ final class MemberOutbox {
     private int gathered;
     private long posted;
 
-    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport, RoundTrips roundTrips) {
+    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport, PaceReports reports) {
         this.n = n;
         this.environment = environment;
         this.transport = transport;
-        this.roundTrips = roundTrips;
+        this.reports = reports;
         this.outgoing = new Batch[n];
         this.capacities = new int[n];
         this.spare = new Batch[2 * n];
@@ -67,9 +67,9 @@ final class MemberOutbox {
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
-                Timestamps timestamps = roundTrips == null ? null : roundTrips.toSend(q, clock);
-                if (timestamps != null) {
-                    batch.timestamps = timestamps;
+                PaceReport report = reports == null ? null : reports.toSend(q, clock);
+                if (report != null) {
+                    batch.report = report;
                 }
                 transport.deliver(q, batch);
             }
@@ -80,7 +80,7 @@ final class MemberOutbox {
     void reuse(Batch batch) {
         if (spares < spare.length) {
             batch.cut(0);
-            batch.timestamps = null;
+            batch.report = null;
             spare[spares++] = batch;
         }
     }

@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;
@@ -17,6 +18,9 @@ import java.util.function.LongConsumer;
  */
 final class MessageRouter<P extends RoundProcess<?, ?>> {
     private static final SenderStatus[] PROGRESS = SenderStatus.values();
+
+    /** Most instances are decided within this many phases, and none falls back in them. */
+    private static final int USUAL_PHASES = 2;
 
     private final ProcessContext<P> context;
     private final MemberInterceptor<P> environment;
@@ -53,7 +57,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
-        if (it.result != null && asks(kind)) {
+        if (it.result != null && asks(kind) && !hasAnswersQueued(from, kind, round)) {
             // those that remain may be too few to take the sender through further rounds
             boolean deserted = !it.gone.isEmpty() && round >= machine.round();
             if ((deserted || machine.owesResult(round, clock)) && context.tells()) {
@@ -120,7 +124,9 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         boolean asks = asks(kind);
         // most who ask here have a result by now; only the others need to find out whether they may take this one
         if (result != null && asks && mayTell()) {
-            outbox.post(from, Batch.TOLD, number, 0, result, turn.now());
+            if (!hasAnswersQueued(from, kind, round)) {
+                outbox.post(from, Batch.TOLD, number, 0, result, turn.now());
+            }
             return;
         }
         if (asks) {
@@ -129,6 +135,19 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         if (kind < Batch.DONE) {
             outbox.post(from, Batch.GONE, number, 0, null, turn.now());
         }
+    }
+
+    /**
+     * Whether the sender is merely working through a long queue, which probably holds all that it needs. Telling it the
+     * result would add to that. If it needs more, it times out, and asks in a later phase; a waiting algorithm could not.
+     */
+    private boolean hasAnswersQueued(int from, byte kind, int round) {
+        return kind < Batch.PRESENT
+                && from >= 0
+                && from < context.n()
+                && live.lagOf(from) != WindowSize.Lag.NONE
+                && context.protocol().spec().enforced().isEmpty()
+                && context.protocol().roundOrder().phase(round) < USUAL_PHASES;
     }
 
     private boolean mayTell() {

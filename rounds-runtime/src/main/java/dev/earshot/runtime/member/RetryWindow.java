@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.AttemptClock;
+import dev.earshot.runtime.progress.PaceReports;
 import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.RoundProcess;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds how many undecided instances a member runs while it recovers. The others wait: they set no timer, and a new one
- * sends nothing until another process is heard of in it. So a backlog costs nothing during an outage, loses no message,
+ * sends nothing until another member has begun it. So a backlog costs nothing during an outage, loses no message,
  * and is then decided at the usual cost.
  *
  * <p>The bound begins when an instance takes too long because of an outage or of long queues. The instances with the
@@ -95,6 +96,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     private final IntSupplier count;
     private final WindowSize size;
+    private final @Nullable PaceReports reports;
 
     private boolean isBounded;
     /** An instance that gets a place may be decided at once, and so free it again. */
@@ -115,17 +117,20 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private long restartedAt;
 
     /**
+     * @param reports null if the member has no window
      * @param count gives the size of {@code all}
      * @param afterEvent is called when the machine of an instance has been given an event
      */
     RetryWindow(
             Turn<P> turn,
             WindowSize size,
+            @Nullable PaceReports reports,
             Supplier<List<LiveInstance<P>>> all,
             IntSupplier count,
             Consumer<LiveInstance<P>> afterEvent) {
         this.turn = turn;
         this.size = size;
+        this.reports = reports;
         this.all = all;
         this.count = count;
         this.afterEvent = afterEvent;
@@ -133,6 +138,13 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     boolean isBounded() {
         return isBounded;
+    }
+
+    private void setBounded(boolean bounded) {
+        isBounded = bounded;
+        if (reports != null) {
+            reports.setBounded(bounded);
+        }
     }
 
     /** The member has restarted, and may be given all that was proposed meanwhile. */
@@ -151,7 +163,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 probeAt = turn.clock() + PROBE * size.firstTimeout();
                 isStalled = true;
                 size.outageBegins(0, turn.clock());
-                isBounded = true;
+                setBounded(true);
                 all.get().stream()
                         .filter(it -> it.result == null && it.machine.isRunning())
                         .forEach(this::enter);
@@ -274,7 +286,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** Begins the bound if there is none, and makes the instances wait that exceed it. */
     private void bound() {
         if (!isBounded) {
-            isBounded = true;
+            setBounded(true);
             all.get().stream().filter(other -> other.result == null).forEach(this::enter);
         }
         while (placed.size() > size.places()) {
@@ -302,6 +314,24 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         remove(it);
         turn.of(it).spareOthers(turn.clock());
         return true;
+    }
+
+    /**
+     * The timer of a decided instance has run out, with or without a bound. Returns whether it was set anew, because the
+     * messages of the instance are probably still in a member's queue. Repeats would keep that member behind for good.
+     */
+    boolean sparesQueues(LiveInstance<P> it) {
+        size.noteFirstTimeout(turn.leastTimeout());
+        if (!it.machine.repeatsSoon() || !size.isOverloaded(turn.clock())) {
+            return false;
+        }
+        turn.of(it).spareOthers(turn.clock());
+        return true;
+    }
+
+    WindowSize.Lag lagOf(int process) {
+        size.noteFirstTimeout(turn.leastTimeout());
+        return size.lagOf(process, turn.clock());
     }
 
     /** The machine of the instance has handled an event, while there is a bound. */
@@ -449,6 +479,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             // it has spent its time in the outage
             first.live.machine.attempt().renew(turn.clock());
         }
+        if (reports != null && first.live.machine.isDormant()) {
+            reports.begun(first.live.number);
+        }
         placed.add(first);
         first.placedAt = turn.clock();
         first.places = size.places();
@@ -463,7 +496,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         placed.clear();
         waiting.clear();
         contenders.clear();
-        isBounded = false;
+        setBounded(false);
         size.lift();
         isStalled = false;
         newest = null;

@@ -24,7 +24,7 @@ public final class SerialisingTransport implements Transport {
         Batch arriving = codec.read(codec.write(batch));
         // delays belong to the network, so the bytes do not hold them
         arriving.delays = batch.delays;
-        arriving.timestamps = batch.timestamps;
+        arriving.report = batch.report;
         transport.deliver(to, arriving);
     }
 }

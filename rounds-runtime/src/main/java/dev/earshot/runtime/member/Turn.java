@@ -33,6 +33,11 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long lastResultAt = Long.MIN_VALUE;
     private long leastTimeout;
     private boolean unsynced;
+    /** The processes that have long not been heard. */
+    private PidSet silent = PidSet.empty();
+    /** Those whose queues are so long that no round can wait for them. */
+    private PidSet buried = PidSet.empty();
+
     private PidSet suspected = PidSet.empty();
 
     /** @param noticeDue from the time of a result to that of its notice */
@@ -148,8 +153,19 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         }
     }
 
-    void suspect(PidSet silent) {
-        suspected = silent;
+    PidSet silent() {
+        return silent;
+    }
+
+    PidSet buried() {
+        return buried;
+    }
+
+    /** Instances suspect the processes of both sets. */
+    void suspect(PidSet silent, PidSet buried) {
+        this.silent = silent;
+        this.buried = buried;
+        suspected = silent.or(buried);
     }
 
     @Override
@@ -222,8 +238,8 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     @Override
     public void ended(End reason) {
         if (reason == End.LINGERED) {
-            // a suspect may hear this process, and be unable to ask it
-            for (Pid q : suspected) {
+            // a silent process may hear this one, and be unable to ask it
+            for (Pid q : silent) {
                 outbox.post(q.index(), Batch.TOLD, current.number, 0, current.result, now);
             }
         }

@@ -48,8 +48,8 @@ import java.util.function.ObjLongConsumer;
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
 final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, PeerPort {
-    /** The first version of the wire that carries timestamps. */
-    private static final int TIMESTAMPS_SINCE = 4;
+    /** The first version of the wire that carries reports for the window. */
+    private static final int REPORTS_SINCE = 4;
 
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -186,8 +186,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     private void send(int to, int group, Batch batch) {
         invariants.messagesLeave(to);
-        if (BatchCodec.hasTimestamps(batch) && outbox.version(to) < TIMESTAMPS_SINCE) {
-            BatchCodec.dropTimestamps(batch);
+        if (BatchCodec.hasReport(batch) && outbox.version(to) < REPORTS_SINCE) {
+            BatchCodec.dropReport(batch);
         }
         outbox.add(to, new Frame.Messages(group, batch));
     }

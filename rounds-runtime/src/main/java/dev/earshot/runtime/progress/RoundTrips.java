@@ -120,7 +120,7 @@ public final class RoundTrips {
         watchUntil = now + WATCH;
     }
 
-    /** What a batch that leaves now carries; null for most batches of a busy member. */
+    /** The times for a batch that leaves now; null for most batches of a busy member. */
     public @Nullable Timestamps toSend(int to, long now) {
         return now < plainUntil[to] ? null : timestamps(to, now);
     }
@@ -188,6 +188,16 @@ public final class RoundTrips {
                 .toArray();
         int needed = peers.length / 2;
         return needed == 0 || queues.length < needed ? Long.MAX_VALUE : queues[needed - 1];
+    }
+
+    /** Whether the standing queue of the member, as measured lately, exceeds those of a majority by this time. */
+    boolean isBehind(int member, long nanos, long now) {
+        Peer peer = peers[member];
+        if (peer.sampledAt == NONE || peer.samples[peer.latest] - peer.least <= nanos) {
+            return false;
+        }
+        RoundTrip trip = peer.roundTrip();
+        return now - peer.sampledAt <= trip.longest() && trip.standing() - nanos > queueOfMajority(trip.longest(), now);
     }
 
     /** An outage has emptied the queues, and may end on a slower network. */

@@ -1,8 +1,7 @@
 package dev.earshot.runtime.progress;
 
 /**
- * What some batches of messages carry so that their members can {@linkplain RoundTrips measure round trips}. Either time
- * may be {@link #NONE}.
+ * The times with which two members {@linkplain RoundTrips measure round trips}. Either may be {@link #NONE}.
  *
  * @param sent the sender's clock in nanoseconds, which the receiver is to echo
  * @param echo a time that the receiver has sent, plus the nanoseconds for which the sender has kept it

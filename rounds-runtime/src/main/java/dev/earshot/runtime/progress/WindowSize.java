@@ -40,8 +40,25 @@ public final class WindowSize {
     /** A queue of this many first timeouts need not grow to count. */
     private static final int VERY_LONG = 20;
 
+    /** The lags of members, in first timeouts. The second is twice the default's largest timeout. */
+    private static final int FAR_BEHIND = 10;
+
+    private static final int BURIED = 40;
+
+    /** However short the first timeout is, a policy may back off far enough for a shorter lag than this. */
+    private static final long LEAST_BURIED_NANOS = 1_000_000_000;
+
     /** The backlog is compared with that of this many first timeouts before. */
     private static final int REVIEW = 100;
+
+    /** By how much the queue of a member exceeds those of a majority. */
+    public enum Lag {
+        NONE,
+        /** It handles an instance long after the others have decided it. */
+        FAR_BEHIND,
+        /** No round can wait for it. */
+        BURIED
+    }
 
     private final RoundTrips roundTrips;
     private final GrowthTrial trial;
@@ -154,6 +171,15 @@ public final class WindowSize {
                 .mostQueued(stay, Long.MAX_VALUE, now)
                 .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
                 .isPresent();
+    }
+
+    /** How far that member is behind, as measured lately. */
+    public Lag lagOf(int member, long now) {
+        if (firstTimeout > Long.MAX_VALUE / BURIED || !roundTrips.isBehind(member, FAR_BEHIND * firstTimeout, now)) {
+            return Lag.NONE;
+        }
+        long buried = Math.max(LEAST_BURIED_NANOS, BURIED * firstTimeout);
+        return roundTrips.isBehind(member, buried, now) ? Lag.BURIED : Lag.FAR_BEHIND;
     }
 
     /** How long a round may have to wait for messages that are not lost, in an instance that has taken this long. */

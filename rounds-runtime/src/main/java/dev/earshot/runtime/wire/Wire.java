@@ -50,7 +50,7 @@ public final class Wire {
     private static final int BAR_PAGE = 10;
     private static final int LOOKUP = 11;
     private static final int LOOKUP_ANSWER = 12;
-    private static final int TIMED_MESSAGES = 13;
+    private static final int REPORTED_MESSAGES = 13;
 
     /** The first byte of the frames from wire 2 on. */
     private static final int STAMPED = 2;
@@ -126,15 +126,15 @@ public final class Wire {
     /** Writes a part of a frame other than its stamp, or a proposal of a client. */
     public void write(Frame.Part part, ByteWriter out) {
         if (part instanceof Frame.Messages messages) {
-            boolean isTimed = BatchCodec.hasTimestamps(messages.batch());
-            out.writeByte(isTimed ? TIMED_MESSAGES : MESSAGES);
+            boolean hasReport = BatchCodec.hasReport(messages.batch());
+            out.writeByte(hasReport ? REPORTED_MESSAGES : MESSAGES);
             out.writeNumber(messages.group());
             out.writeBytes(batches.write(messages.batch()));
             if (delays) {
                 BatchCodec.writeDelays(messages.batch(), out);
             }
-            if (isTimed) {
-                BatchCodec.writeTimestamps(messages.batch(), out);
+            if (hasReport) {
+                BatchCodec.writeReport(messages.batch(), out);
             }
         } else if (part instanceof Frame.Input input) {
             out.writeByte(INPUT);
@@ -219,7 +219,7 @@ public final class Wire {
             parts.add(new SenderJournalPosition(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
-            int kind = in.readChoice(version == VERSION ? INPUT : TIMED_MESSAGES);
+            int kind = in.readChoice(version == VERSION ? INPUT : REPORTED_MESSAGES);
             if (kind == HELLO) {
                 if (version > VERSION) {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
@@ -239,7 +239,7 @@ public final class Wire {
 
     private Frame.Part readPart(int kind, ByteReader in) {
         return switch (kind) {
-            case MESSAGES, TIMED_MESSAGES -> readMessages(kind == TIMED_MESSAGES, in);
+            case MESSAGES, REPORTED_MESSAGES -> readMessages(kind == REPORTED_MESSAGES, in);
             case INPUT -> readInput(in);
             case QUESTION, RESULT, ANSWER -> readCatchUp(kind, in);
             case IN_GROUP ->
@@ -285,7 +285,7 @@ public final class Wire {
         return version;
     }
 
-    private Frame.Messages readMessages(boolean isTimed, ByteReader in) {
+    private Frame.Messages readMessages(boolean hasReport, ByteReader in) {
         int group = (int) in.readNumber(0, groups - 1);
         Batch batch = batches.read(in.readBytes());
         if (batch.highest() > LAST_INSTANCE) {
@@ -294,8 +294,8 @@ public final class Wire {
         if (delays) {
             BatchCodec.readDelays(batch, in);
         }
-        if (isTimed) {
-            BatchCodec.readTimestamps(batch, in);
+        if (hasReport) {
+            BatchCodec.readReport(batch, in);
         }
         return new Frame.Messages(group, batch);
     }

@@ -136,14 +136,18 @@ class FrozenWireTest {
     }
 
     @Test
-    void messages_with_timestamps() throws IOException {
+    void messages_with_a_report() throws IOException {
         Frame.Messages messages = (Frame.Messages) parts(4, "timed").get(1);
         ByteWriter out = new ByteWriter();
-        BatchCodec.writeTimestamps(messages.batch(), out);
-        ByteReader times = new ByteReader(out.take());
+        BatchCodec.writeReport(messages.batch(), out);
+        ByteReader report = new ByteReader(out.take());
 
         assertThat(messages.batch().instance(0)).isEqualTo(300);
-        assertThat(List.of(times.readNumber(), times.readNumber())).containsExactly(1_000L, Long.MIN_VALUE);
+        assertThat(List.of(report.readNumber(), report.readNumber())).containsExactly(1_000L, Long.MIN_VALUE);
+        assertThat(report.readByte()).as("its sender is bounded").isOne();
+        assertThat(List.of(report.readNumber(), report.readNumber(), report.readNumber()))
+                .as("two instances have begun, 301 and the next")
+                .containsExactly(2L, 301L, 1L);
     }
 
     @Test

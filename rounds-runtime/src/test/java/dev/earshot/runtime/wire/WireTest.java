@@ -72,7 +72,7 @@ class WireTest {
                 0,
                 transport -> (to, batch) -> {
                     frames.add(frame(List.of(new SenderJournalPosition(-5, 70), new Frame.Messages(1, batch))));
-                    BatchCodec.dropTimestamps(batch);
+                    BatchCodec.dropReport(batch);
                     frames.add(frame(List.of(new Frame.Messages(1, batch))));
                     transport.deliver(to, batch);
                 });
