@@ -144,7 +144,10 @@ final class IntegerFacts {
                 (function, arguments) -> flags.contains(function) && function.result() == Sort.BOOL
                         ? Literal.TRUE
                         : Terms.apply(function, arguments));
-        return about(atom, LinearInequality.of(existing, atom.arguments()));
+        // the arguments of a map's entry include its key, which need not be a process
+        List<Term> processes =
+                atom.arguments().stream().filter(it -> it.sort() == Sort.PID).toList();
+        return about(atom, LinearInequality.of(existing, processes));
     }
 
     private static List<LinearInequality> ofPicked(MailboxOperator operator, Apply picked) {
