@@ -164,6 +164,30 @@ class BacklogTest {
 
     @Tag("medium")
     @Test
+    void but_a_member_that_was_only_paused_is_not_given_up() {
+        Scenario scenario =
+                new Scenario("ChandraToueg", 3, 4, "delay: 80ms", "compute: 10ms", "order: fifo", "pause: p0@10s..30s");
+
+        assertThat(scenario.backlog("0.7").open()).isLessThan(1);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_member_catches_up_although_its_links_have_become_slower() {
+        Scenario scenario = new Scenario(
+                "LastVoting",
+                3,
+                50,
+                "delay: 5ms",
+                "change-at: 10s",
+                "later-delay: 5ms + p1 <-> all 300ms",
+                "partition: p1 | p0 p2@12s..22s");
+
+        assertThat(scenario.backlog("0.7").open()).isLessThan(1);
+    }
+
+    @Tag("medium")
+    @Test
     void a_member_with_a_long_queue_is_not_told_results_that_it_is_about_to_compute() {
         Scenario scenario = new Scenario("Paxos", 3, 14, "delay: 150ms", "compute: 10ms", outage(3, 15));
 
@@ -173,9 +197,8 @@ class BacklogTest {
     @Tag("medium")
     @Test
     void nor_do_decided_instances_repeat_their_messages_to_it() {
-        Scenario scenario = new Scenario(
-                "LastVoting", 3, 7.5, "delay: 500ms", "order: fifo", "compute: 5ms + p1 25ms", outage(3, 5));
+        Scenario scenario = new Scenario("OneThirdRule", 5, 0.28, "delay: 300ms", "compute: 20ms + p0 200ms");
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(LONG);
+        assertThat(scenario.backlog("0.7").open()).isLessThan(4);
     }
 }

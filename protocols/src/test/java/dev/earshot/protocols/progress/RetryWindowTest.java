@@ -125,6 +125,23 @@ class RetryWindowTest {
         assertThat(group.runUntil(() -> group.open() == 0, 130)).isTrue();
     }
 
+    @Tag("medium")
+    @Test
+    void so_do_instances_that_a_later_one_has_passed() {
+        LoadedGroup<?> group = LoadedGroup.of(setting(
+                "OneThirdRule",
+                4,
+                "delay: 80ms",
+                "change-at: 10s",
+                "later-delay: 80ms + p1 <-> all 300ms",
+                "partition: p1 | p0 p2 p3@12s..14s"));
+
+        group.load(10);
+        group.runUntil(40);
+
+        assertThat(group.open()).isLessThan(20);
+    }
+
     /** The most instances that are open at the end of any of the first seconds, if twenty come in a second. */
     private static long mostOpen(int seconds, String... lines) {
         LoadedGroup<?> group = LoadedGroup.of(setting("LastVoting", 5, lines));
@@ -301,6 +318,21 @@ class RetryWindowTest {
                 "journal: 1ms",
                 "crash: p1@2s..4s",
                 "rules: 0.7");
+
+        replay(setting.protocol(), setting.parameters());
+    }
+
+    @Tag("medium")
+    @Test
+    void a_new_suspicion_may_end_an_instance_by_giving_it_a_place() {
+        Setting setting = setting(
+                "LastVoting",
+                4,
+                "delay: uniform(1ms, 9ms)",
+                "compute: 10ms",
+                "partition: p0 | p1 | p2 | p3@0s..2284ms",
+                "pause: p1@1738ms..2609ms + p1@3001ms..20s",
+                "suspect-after: 1s");
 
         replay(setting.protocol(), setting.parameters());
     }

@@ -907,7 +907,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (!announce && !isTimed() && teachesPolicy() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
             timing.observe(round, kind, now);
         }
-        if (armed || expired) {
+        // a timeout alone may come from a dead process, but then the others would not have gone on without this one
+        if (armed || (expired && others.target() - round > SwiftPacer.LAG)) {
             noteWait(cause);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;
@@ -929,7 +930,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (cause == Cause.ENOUGH) {
             context.memory.sufficed(waited, now);
         } else if (waited > 0) {
-            context.memory.waitedInVain(cause == Cause.CATCH_UP);
+            context.memory.waitedInVain(cause == Cause.CATCH_UP && armed);
         }
     }
 

@@ -153,6 +153,10 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
      */
     void reconsider(boolean reconnected) {
         for (LiveInstance<P> it : inOrder()) {
+            if (it.instance == null) {
+                // it has got the place of an earlier one, and has ended
+                continue;
+            }
             if (reconnected) {
                 turn.of(it).resetTimeouts(turn.clock());
             }

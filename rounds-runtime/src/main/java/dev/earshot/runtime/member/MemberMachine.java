@@ -297,6 +297,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             if (turn.silent().contains(from)) {
                 suspect(turn.silent().without(Pid.of(from)), now);
             }
+            if (turn.buried().contains(from)) {
+                // it may have restarted without a window, and then sends no more reports
+                suspectIfBuried(Pid.of(from));
+            }
             environment.receive(this, from, batch, now);
         }
         outbox.reuse(batch);

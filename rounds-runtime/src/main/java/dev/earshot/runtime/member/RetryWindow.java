@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An instance that cannot be decided must not keep its place from the others. So one that nobody answers ranks behind
  * those that are answered, and one whose turn is over goes behind those that wait at that time. Many such instances
  * look like an outage. So while nothing is decided, the newest instance now and then gets a place as a probe. If it is
- * decided first, all earlier ones rank behind later ones, until one of them is decided.
+ * decided first, all earlier ones rank behind later ones, until one of them is decided. They are then probed
+ * in turn, so that a steady load cannot starve them.
  */
 @NullMarked
 final class RetryWindow<P extends RoundProcess<?, ?>> {
@@ -42,7 +43,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** Under a bound, few instances run, and may all be silent for fewer timeouts than this. */
     private static final long PAUSE = 4;
 
-    /** While nothing is decided, there is a probe at most once in this many first timeouts. */
+    /** There is a probe at most once in this many first timeouts. */
     private static final long PROBE = 50;
 
     /** More instances than this, before the first decision after a restart, are a backlog. */
@@ -51,6 +52,8 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** The ranks of instances, the first one first. */
     private enum Rank {
         PROBE,
+        /** One of the passed instances, which is tried for all of them. */
+        RETRIED,
         USUAL,
         /** A later instance was decided while none of these was. */
         PASSED,
@@ -208,6 +211,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
     void timerRanOut(LiveInstance<P> it) {
         size.watch(turn.clock());
+        size.noteLateness(turn.now() - it.deadline);
         AttemptClock attempt = it.machine.attempt();
         long elapsed = attempt.elapsed(turn.clock());
         // a load stretches the timeouts, and must not go unnoticed for ten of those
@@ -239,7 +243,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 // it has cost the others nothing, so a stream of such instances must not keep the window small
                 size.decided(contender.places, false, this::running, waiting.size(), turn.clock());
             }
-            contender.rank = isAlone ? Rank.ALONE : contender.rank == Rank.PROBE ? Rank.USUAL : contender.rank;
+            if (isAlone) {
+                contender.rank = Rank.ALONE;
+            } else if (contender.rank == Rank.PROBE) {
+                contender.rank = Rank.USUAL;
+            } else if (contender.rank == Rank.RETRIED) {
+                contender.rank = Rank.PASSED;
+                contender.position = highest;
+            }
             if (it.machine.expiredTimeouts() >= TURN << contender.turns) {
                 contender.turns++;
                 contender.position = highest;
@@ -371,7 +382,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     /** The instance is decided, which may show whether earlier ones can be. */
     private void reconsiderRanks(Contender<P> decided, boolean hadPlace) {
-        if (decided.rank == Rank.PASSED) {
+        if (decided.rank == Rank.PASSED || decided.rank == Rank.RETRIED) {
             setRanks(Rank.PASSED, Rank.USUAL, Long.MAX_VALUE);
         } else if (isStalled && decided.isNew && (decided.rank == Rank.PROBE || !hadPlace)) {
             setRanks(Rank.USUAL, Rank.PASSED, decided.live.number);
@@ -403,6 +414,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         needsTimeouts = it.machine.expiredTimeouts() > 0;
         if (hadPlace) {
             size.stayed(turn.clock() - contender.placedAt);
+        }
+        if (hadPlace && !it.machine.hasOutput()) {
+            size.caughtUp();
         }
         if (!waiting.isEmpty()) {
             size.decided(contender.places, !hadPlace || isOutrun(), this::running, waiting.size(), turn.clock());
@@ -437,6 +451,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (isStalled && newest != null && turn.clock() >= probeAt && waiting.contains(newest)) {
             setRank(newest, Rank.PROBE);
             newest = null;
+            probeAt = turn.clock() + PROBE * size.firstTimeout();
+        } else if (!isStalled && !waiting.isEmpty() && waiting.last().rank != Rank.USUAL && turn.clock() >= probeAt) {
+            waiting.stream()
+                    .filter(it -> it.rank == Rank.PASSED)
+                    .findFirst()
+                    .ifPresent(it -> setRank(it, Rank.RETRIED));
             probeAt = turn.clock() + PROBE * size.firstTimeout();
         }
         while (!waiting.isEmpty()) {
@@ -475,7 +495,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             waiting.add(first);
             return;
         }
-        if (!first.isNew && first.turns == 0 && first.rank == Rank.USUAL) {
+        if (!first.isNew && first.turns == 0 && (first.rank == Rank.USUAL || first.rank == Rank.RETRIED)) {
             // it has spent its time in the outage
             first.live.machine.attempt().renew(turn.clock());
         }

@@ -56,7 +56,7 @@ public final class WindowSize {
         NONE,
         /** It handles an instance long after the others have decided it. */
         FAR_BEHIND,
-        /** No round can wait for it. */
+        /** No round can wait for it, and slowing down for it has made the backlog grow. */
         BURIED
     }
 
@@ -81,6 +81,10 @@ public final class WindowSize {
     private long reviewAt;
     /** How many instances have been decided since the last review. */
     private long decisions;
+    /** How many of those had a place, and were told their result. */
+    private long caughtUp;
+    /** Whether a timer has come late since the last review, which shows that this member has a queue. */
+    private boolean wasLate;
     /** -1 before the first review. */
     private int backlogAtReview = -1;
 
@@ -179,7 +183,7 @@ public final class WindowSize {
             return Lag.NONE;
         }
         long buried = Math.max(LEAST_BURIED_NANOS, BURIED * firstTimeout);
-        return roundTrips.isBehind(member, buried, now) ? Lag.BURIED : Lag.FAR_BEHIND;
+        return !sparesLaggards && roundTrips.isBehind(member, buried, now) ? Lag.BURIED : Lag.FAR_BEHIND;
     }
 
     /** How long a round may have to wait for messages that are not lost, in an instance that has taken this long. */
@@ -289,6 +293,16 @@ public final class WindowSize {
         stay = Math.max(nanos, stay - stay / DECAY);
     }
 
+    /** A timer is handled this long after its time. */
+    public void noteLateness(long nanos) {
+        wasLate |= nanos > firstTimeout;
+    }
+
+    /** An instance with a place has been told its result. */
+    public void caughtUp() {
+        caughtUp++;
+    }
+
     /**
      * An instance is decided, while others wait for a place.
      *
@@ -315,7 +329,7 @@ public final class WindowSize {
         return roundTrip(stay, now).filter(it -> it.standing() > aim(it) / PART).isPresent();
     }
 
-    /** If the backlog grows under a bound, the bound must show that it is needed. */
+    /** If the backlog grows under a bound, or hardly shrinks, the bound must show that it is needed. */
     private void review(IntSupplier running, int backlog, long now) {
         decisions++;
         if (backlogAtReview < 0) {
@@ -330,12 +344,18 @@ public final class WindowSize {
             sparesLaggards &= backlog <= backlogAtReview + backlogAtReview / 8;
             leastBacklog = Math.min(leastBacklog, backlog);
             // a real queue that is doubled costs capacity, so the backlog must have grown by a period's decisions
-            if (backlog - leastBacklog > decisions && isHeldBack(now) && trial.isDue(REVIEW * firstTimeout, now)) {
-                trial.begin(Math.max(places(), running.getAsInt()), largestTimeout, () -> isHeldBack(now));
+            boolean hasGrown = backlog - leastBacklog > decisions;
+            // what others have decided makes no backlog grow, but they do not keep its results for ever
+            boolean catchesUpSlowly = places() == FEWEST && !wasLate && caughtUp > 0 && backlog > 2 * caughtUp;
+            if ((hasGrown || catchesUpSlowly) && isHeldBack(now) && trial.isDue(REVIEW * firstTimeout, now)) {
+                int doubled = hasGrown ? Math.max(places(), running.getAsInt()) : places();
+                trial.begin(doubled, largestTimeout, () -> isHeldBack(now));
             }
         }
         roundTrips.forgetRecent();
         decisions = 0;
+        caughtUp = 0;
+        wasLate = false;
         backlogAtReview = backlog;
         reviewAt = now + REVIEW * firstTimeout;
     }
