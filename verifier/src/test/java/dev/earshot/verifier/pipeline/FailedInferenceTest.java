@@ -2,6 +2,10 @@ package dev.earshot.verifier.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Progress;
@@ -58,6 +62,53 @@ class FailedInferenceTest {
         assertThat(verdicts(early)).isEqualTo(verdicts(last)).contains("PROVED for all n");
         assertThat(early.notes()).contains(ADVICE, UNFINISHED);
         assertThat(last.notes()).contains(ADVICE).doesNotContain(UNFINISHED);
+    }
+
+    /** Expires after more rounds than any search for runs has. */
+    static final class Lease extends RoundProcess<Boolean, Boolean> {
+        int ticks;
+        boolean expired;
+
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Tick());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return Optional.empty();
+        }
+
+        final class Tick extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(true);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                if (ticks < 5_000_000) {
+                    ticks++;
+                } else {
+                    expired = true;
+                }
+            }
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void a_goal_that_only_a_counter_at_its_limit_breaks_has_a_step() {
+        Told told = new Told();
+
+        new Verifier(ToyBudget.options(), told, Reader.create())
+                .inferring(true)
+                .verify(Protocol.of(Lease::new, spec -> spec.property("never expired", g -> g.none(p -> p.expired))));
+
+        assertThat(told.events).startsWith("Tick keeps: never expired", "a step");
     }
 
     private static List<String> verdicts(Report report) {

@@ -12,6 +12,7 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -27,6 +28,14 @@ import java.util.stream.Stream;
 public final class OpenClaimExplainer {
     /** A step of fewer processes seldom shows what an invariant has to say. */
     private static final int FEWEST = 2;
+
+    /** Whether a step of n processes breaks the obligation. */
+    private record Question(ProofObligation obligation, Optional<ComposedObligation> composed, Sequent sequent, int n) {
+        InvariantSearch.FirstOpenGoal answered(String claim, RoundSystem system, SearchResult.Found step) {
+            return new InvariantSearch.FirstOpenGoal(
+                    claim, system, obligation, composed, Optional.of(step.structure()));
+        }
+    }
 
     private OpenClaimExplainer() {}
 
@@ -65,6 +74,7 @@ public final class OpenClaimExplainer {
                         : it.name().equals(failed.name()))
                 .toList();
         ComposedObligations phases = new ComposedObligations(asked);
+        List<Question> nearBounds = new ArrayList<>();
         // a stronger property that is open too may exclude every step
         for (IntFunction<List<Term>> assumed : List.<IntFunction<List<Term>>>of(believed, round -> List.of())) {
             for (int n : failed.kind() == Obligation.Kind.POSSIBLE ? List.<Integer>of() : groups) {
@@ -76,16 +86,28 @@ public final class OpenClaimExplainer {
                     assumed.apply(composed.map(it -> it.phase().round(0).index())
                                     .orElse(each.round()))
                             .forEach(formula -> given.add(new Labelled("believed " + given.size(), formula)));
-                    Sequent question = new Sequent(sequent.name(), given, sequent.goal());
+                    Question question =
+                            new Question(each, composed, new Sequent(sequent.name(), given, sequent.goal()), n);
                     // an overflow takes an integer near a bound
-                    SearchResult search = failed.kind() == Obligation.Kind.IN_RANGE
-                            ? prover.refute(question, n)
-                            : prover.illustrate(question, n);
+                    boolean isAmongSmall = failed.kind() != Obligation.Kind.IN_RANGE
+                            && LargeConstantSubstitutes.withoutFarBounds(question.sequent())
+                                    .isPresent();
+                    SearchResult search = isAmongSmall
+                            ? prover.illustrate(question.sequent(), n)
+                            : prover.refute(question.sequent(), n);
                     if (search instanceof SearchResult.Found found) {
-                        return new InvariantSearch.FirstOpenGoal(
-                                failed.claim(), asked, each, composed, Optional.of(found.structure()));
+                        return question.answered(failed.claim(), asked, found);
+                    }
+                    if (isAmongSmall) {
+                        nearBounds.add(question);
                     }
                 }
+            }
+        }
+        // only a step near a bound may break the goal, as when a counter reaches its limit
+        for (Question question : nearBounds) {
+            if (prover.refute(question.sequent(), question.n()) instanceof SearchResult.Found found) {
+                return question.answered(failed.claim(), asked, found);
             }
         }
         ProofObligation same = Obligations.of(system).stream()
