@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Shows one run of a verification before its report. A run is offered only when no later search replaces it, and only at
- * fixed points of the stages, so the choice does not depend on timing. For the thread that runs the stages.
+ * Shows one run of a verification before its report. Runs are offered only at fixed points of the stages, so the
+ * choice does not depend on timing. If a costly search later finds a smaller run, the report has that too. For the thread
+ * that runs the stages.
  */
 final class FirstRefutation {
     private record Claim(String name, String kind, Place where) {}

@@ -133,14 +133,14 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
 
     /** Looks for runs against the claims that small groups put in doubt, and tries the proofs that are still of use. */
     private ObligationDecisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
-        refutation.showIfOfGoal(runs.minimised());
+        refutation.show(runs.minimised());
         if (mayInfer() && (runs.hasRefutedGoal() || prover.refutesAny(ProofObligation::restsOnInvariants))) {
             // a run makes most counterexamples to induction needless, and costs less than finding them all
             runs.expectInference(context.obligations, prover.refuted(this::isOfTermination));
-            refutation.showIfOfGoal(runs.minimised());
+            refutation.show(runs.minimised());
         }
         runs.afterBoundedCheck(context.obligations, prover.refuted(runs.broken().keySet()), prover::remainder);
-        refutation.showIfOfGoal(runs.minimised());
+        refutation.show(runs.minimised());
         return prover.decide(runs.broken().keySet());
     }
 
@@ -201,7 +201,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** The costly searches for runs against the open claims. A refutation is reported without inferred lemmas. */
     private void searchLongerRuns(ProofAttempt<P> attempt) {
         RunSearches<P> runs = attempt.runs();
-        refutation.showIfOfGoal(runs.minimised());
+        refutation.show(runs.minimised());
         runs.last(() -> false);
         attempt.note(runs.notes());
         if (!runs.broken().isEmpty()) {

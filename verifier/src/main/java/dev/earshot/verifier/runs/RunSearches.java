@@ -16,7 +16,6 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,12 +169,10 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         return findings.isRefuted();
     }
 
-    /** Replaces sampled runs by smaller ones, where that is cheap, and gives the runs that no later search replaces. */
+    /** Replaces sampled runs by smaller ones, where that is cheap, and gives all runs. {@link #last} may shrink the others. */
     public Map<String, Trace> minimised() {
         run(Stage.SAMPLED, () -> false);
-        Map<String, Trace> runs = new LinkedHashMap<>(findings.broken());
-        runs.keySet().removeIf(findings::isUnminimised);
-        return runs;
+        return findings.broken();
     }
 
     /** Whether a run may break a claim, and none was found. */

@@ -238,6 +238,19 @@ class BesideRefutationTest {
 
     @Tag("medium")
     @Test
+    void a_run_against_an_invariant_in_a_larger_group_does_not_wait_for_the_other_claims() {
+        verifier(ProofStore.none()).verify(Protocol.of(SpeculationTest.Crowd::new, spec -> {
+            spec.invariant("few are heard", g -> g.forAll(p -> p.heard < 4));
+            spec.property("not negative", g -> g.forAll(p -> p.heard >= 0));
+        }));
+
+        assertThat(events).contains("shown few are heard");
+        assertThat(events.subList(events.indexOf("shown few are heard"), events.size()))
+                .anyMatch(event -> event.startsWith("decided ") && event.contains("few are heard"));
+    }
+
+    @Tag("medium")
+    @Test
     void the_run_that_is_shown_does_not_depend_on_the_store() {
         Protocol<SpeculationTest.Crowd> protocol = Protocol.of(SpeculationTest.Crowd::new, spec -> {
             spec.invariant("not negative", g -> g.forAll(p -> p.heard >= 0));
