@@ -3,6 +3,7 @@ package dev.earshot.experiments.report;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyStatistic;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Ranking(Key x, String label, List<SettingSummary> settings) {
+    /** The answer for a setting that {@link #violates}. */
+    static final String VIOLATES = "violates a claim";
+
     private static final double TOLERANCE = 0.05;
 
     /** One for each setting of the other keys; none if the experiment has nothing to rank. */
@@ -40,14 +44,29 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
                 .toList();
     }
 
-    /** The setting with the lowest estimate; empty if none decides. */
-    Optional<SettingSummary> leader() {
-        return ComparisonWithBest.of(settings, LatencyStatistic.MEAN);
+    /** Whether a run of the setting has violated a claim. Its speed is then of no interest. */
+    static boolean violates(SettingSummary setting) {
+        return setting.sum(Metric.BROKEN) > 0;
     }
 
-    /** The ratio of each setting that decides to the fastest. */
+    private List<SettingSummary> safe() {
+        return settings.stream().filter(it -> !violates(it)).toList();
+    }
+
+    /** The setting with the lowest estimate; empty if none decides, or if the runs tell it from no other. */
+    Optional<SettingSummary> winner(LatencyStatistic by) {
+        Optional<SettingSummary> leader = ComparisonWithBest.of(safe(), LatencyStatistic.MEAN);
+        List<Verdict> ofOthers = ratios().entrySet().stream()
+                .filter(each -> !leader.map(SettingSummary::setting).equals(Optional.of(each.getKey())))
+                .map(each -> each.getValue().verdict(TOLERANCE))
+                .distinct()
+                .toList();
+        return ofOthers.equals(List.of(Verdict.CANNOT_TELL)) ? Optional.empty() : ComparisonWithBest.of(safe(), by);
+    }
+
+    /** The ratio to the fastest of each setting that decides and violates no claim. */
     Map<Setting, CostRatio> ratios() {
-        return ComparisonWithBest.ratios(settings, LatencyStatistic.MEAN, TOLERANCE);
+        return ComparisonWithBest.ratios(safe(), LatencyStatistic.MEAN, TOLERANCE);
     }
 
     /** What a ratio says, with the remedy if that is nothing. */
@@ -56,29 +75,43 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         return verdict.words() + (verdict == Verdict.CANNOT_TELL ? ": " + ratio.remedy(TOLERANCE) : "");
     }
 
-    /** As in {@code lowest mean latency: timeout=20ms; worse: 10ms, 80ms; cannot tell: 40ms}. Empty without a leader. */
+    /**
+     * As in {@code lowest mean latency: timeout=20ms; worse: 10ms, 80ms; cannot tell: 40ms}. Empty if all settings decide too
+     * few instances.
+     */
     public Optional<String> sentence() {
-        return leader().map(leader -> {
-            Map<Setting, CostRatio> ratios = ratios();
-            Map<String, List<String>> byAnswer = new LinkedHashMap<>();
-            for (SettingSummary other : settings) {
-                if (!other.equals(leader)) {
-                    CostRatio ratio = ratios.get(other.setting());
-                    String answer = ratio == null
-                            ? "decides too few"
-                            : ratio.verdict(TOLERANCE).words();
-                    byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
-                }
+        Map<Setting, CostRatio> ratios = ratios();
+        if (ratios.isEmpty() && settings.stream().noneMatch(Ranking::violates)) {
+            return Optional.empty();
+        }
+        Optional<SettingSummary> winner = winner(LatencyStatistic.MEAN);
+        List<String> tied = new ArrayList<>();
+        Map<String, List<String>> byAnswer = new LinkedHashMap<>();
+        for (SettingSummary other : settings) {
+            CostRatio ratio = ratios.get(other.setting());
+            if (ratio != null && winner.isEmpty()) {
+                tied.add(valueOfX(other));
+            } else if (!winner.equals(Optional.of(other))) {
+                String answer = ratio != null ? words(ratio) : violates(other) ? VIOLATES : "decides too few";
+                byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
             }
-            StringBuilder text =
-                    new StringBuilder("lowest mean latency" + (label.isEmpty() ? "" : " for " + label) + ": "
-                            + Plots.label(leader, List.of(x))
-                            + (leader.origins().fellBack() + leader.origins().told() > 0
-                                    ? ", with help from the runtime"
-                                    : ""));
-            byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
-            return text.toString();
-        });
+        }
+        String best = winner.map(this::named)
+                .orElse(tied.isEmpty() ? "none" : "cannot tell which of " + x.word() + "=" + String.join(", ", tied));
+        StringBuilder text =
+                new StringBuilder("lowest mean latency" + (label.isEmpty() ? "" : " for " + label) + ": " + best);
+        byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
+        return Optional.of(text.toString());
+    }
+
+    private String named(SettingSummary winner) {
+        boolean isHelped = winner.origins().fellBack() + winner.origins().told() > 0;
+        return Plots.label(winner, List.of(x)) + (isHelped ? ", with help from the runtime" : "");
+    }
+
+    private static String words(CostRatio ratio) {
+        Verdict verdict = ratio.verdict(TOLERANCE);
+        return verdict == Verdict.AS_GOOD ? "within " + Math.round(100 * TOLERANCE) + " %" : verdict.words();
     }
 
     /** The value in which the setting differs from the others. */

@@ -150,7 +150,7 @@ final class ReportPage {
         paragraph(
                 "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
                         + ". Only settings that decided at least " + ComparisonWithBest.DECIDED_PERCENT
-                        + " % of their instances are compared."
+                        + " % of their instances and violated no claim are compared."
                         + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
                 "muted");
         out.append("<div class=\"wrapped\">");
@@ -173,7 +173,7 @@ final class ReportPage {
     }
 
     private void warnOfHelp(Ranking ranking) {
-        ranking.leader()
+        ranking.winner(LatencyStatistic.MEAN)
                 .flatMap(best -> RuntimeHelp.warning("the fastest setting (" + label(best) + ")", best.origins()))
                 .ifPresent(warning -> paragraph(warning, "told"));
     }
@@ -183,7 +183,7 @@ final class ReportPage {
         Map<Setting, CostRatio> ratios = ranking.ratios();
         Map<Setting, String> lowest = new HashMap<>();
         for (LatencyStatistic by : List.of(LatencyStatistic.MEAN, LatencyStatistic.P99)) {
-            ComparisonWithBest.of(settings, by)
+            ranking.winner(by)
                     .ifPresent(it -> lowest.merge(
                             it.setting(),
                             by.isMean() ? "mean" : "p99 of " + latency(it, by) + " ms",
@@ -197,7 +197,7 @@ final class ReportPage {
                     share(it),
                     latency(it, LatencyStatistic.MEAN),
                     ratio.map(CostRatio::text).orElse(""),
-                    ratio.map(Ranking::answer).orElse("left out"),
+                    ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : "left out"),
                     lowest.getOrDefault(it.setting(), ""));
         }
     }
