@@ -201,7 +201,7 @@ class InterruptionTest {
     }
 
     private static final String VERIFY = "verify --all --no-cache";
-    private static final String EXPLORE = "explore LastVoting --n 4";
+    private static final String EXPLORE = "explore LastVoting --n 7 --no-reduction --rounds 1000";
     private static final String RUN = "run LastVoting --n 3 --inputs 0,1,2 --instances 100000000";
     private static final String SIMULATE = "simulate LastVoting --n 3 --inputs 0,1,2 --runs 100000000";
     private static final String SAMPLE = "sample LastVoting --n 4 --rounds 2000000000";
