@@ -6,6 +6,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** Receives the progress of a verification, from any thread. */
 @FunctionalInterface
@@ -127,13 +128,15 @@ public interface Progress {
     default void stillOpen(String goal, Optional<Trace> step, String advice) {}
 
     /**
-     * A report on the goal of {@link #stillOpen} or {@link #gaveUp}. It does not wait for the cross-checks, so it proves
-     * nothing. Each later report replaces it.
+     * From now on a report can be had on the goal of {@link #stillOpen} or {@link #gaveUp}. It does not wait for the
+     * cross-checks, so it proves nothing. Each later report replaces it.
      *
+     * @param report makes it from how the obligations stand then, on any thread and without a solver; empty if a run has
+     *     broken a claim since
      * @hidden
      */
     @Internal
-    default void reportedFirst(Report report) {}
+    default void reportedFirst(Supplier<Optional<Report>> report) {}
 
     /**
      * All is done but the long searches for runs. This report is the result unless they refute one of its open claims.

@@ -54,8 +54,8 @@ public final class Decided implements AutoCloseable {
     private Optional<Supplier<String>> goal = Optional.empty();
     /** What was said when inference failed. */
     private Optional<String> failedInference = Optional.empty();
-    /** The report that is ready before the cross-checks, and proves nothing. */
-    private Optional<Report> first = Optional.empty();
+    /** Makes the report that does not wait for the cross-checks, and proves nothing. */
+    private Optional<Supplier<Optional<Report>>> first = Optional.empty();
     /** The report that is ready before the long searches for runs. */
     private Optional<Report> interim = Optional.empty();
     /** By open obligation, its claim. */
@@ -128,8 +128,8 @@ public final class Decided implements AutoCloseable {
         failedInference = Optional.of(text);
     }
 
-    /** Keeps a report that proves nothing yet, and tells whether there was none before. */
-    synchronized boolean reportedFirst(Report report) {
+    /** Keeps the source of a report that proves nothing yet, and tells whether there was none before. */
+    synchronized boolean reportedFirst(Supplier<Optional<Report>> report) {
         boolean isNew = first.isEmpty();
         first = Optional.of(report);
         return isNew;
@@ -182,20 +182,24 @@ public final class Decided implements AutoCloseable {
     }
 
     /**
-     * Has the latest report printed when the process is told to end, if one is ready and no run has outdated it. Unless that
-     * is the cross-checked one, it {@link #tell}s before.
+     * Has the latest report printed when the process is told to end, if one is ready and no run has outdated it. Otherwise it
+     * {@link #tell}s.
      */
     synchronized void tellOrPrint(Consumer<Report> print) {
-        boolean isOutdated = refutation.isPresent() || isRunPrinted;
-        if (interim.isEmpty() || isOutdated) {
+        Optional<Report> latest = refutation.isPresent() || isRunPrinted
+                ? Optional.empty()
+                : interim.or(() -> first.flatMap(Supplier::get));
+        if (latest.isEmpty()) {
             tell();
-            first.filter(any -> !isOutdated).ifPresent(print);
             return;
         }
         isInterrupted = true;
-        console.err().print("interrupted during the long searches for runs; the report on " + protocol + " follows\n");
-        console.err().flush();
-        print.accept(interim.get());
+        // a first report has neither the lemmas nor the advice of --no-infer
+        say(
+                interim.isPresent()
+                        ? "interrupted during the long searches for runs; the report on " + protocol + " follows\n"
+                        : inferred.text() + advice() + "interrupted; a first report on " + protocol + " follows\n");
+        print.accept(latest.get());
     }
 
     /** Tells what was decided when the process is told to end. */
@@ -211,9 +215,7 @@ public final class Decided implements AutoCloseable {
         say(refutation
                 .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunStory.of(it.getValue())
                         + RunTable.of(it.getValue()))
-                .orElseGet(() -> isInferring
-                        ? adviceOnInference()
-                        : advised.stream().map(this::advice).collect(Collectors.joining())));
+                .orElseGet(() -> isInferring ? adviceOnInference() : advice()));
     }
 
     private void say(String text) {
@@ -243,6 +245,10 @@ public final class Decided implements AutoCloseable {
                         .orElse("")
                 + "  next: state the algorithm's main invariant, so that less has to be inferred;"
                 + " --no-infer explains each open claim\n";
+    }
+
+    private String advice() {
+        return advised.stream().map(this::advice).collect(Collectors.joining());
     }
 
     private String advice(ClaimReport claim) {

@@ -317,7 +317,7 @@ public final class VerifyCommand implements Command {
                                     store,
                                     decided,
                                     atOnce,
-                                    () -> decided.tellOrPrint(onInterrupt))
+                                    Optional.of(onInterrupt))
                             : worst(console, protocol, decided));
         }
         return reports;
@@ -405,7 +405,7 @@ public final class VerifyCommand implements Command {
                             ProofStore.none(),
                             decided,
                             Optional.empty(),
-                            decided::tell));
+                            Optional.empty()));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
@@ -423,10 +423,10 @@ public final class VerifyCommand implements Command {
             ProofStore store,
             Decided decided,
             Optional<SummaryPrinter> atOnce,
-            Runnable onInterrupt)
+            Optional<Consumer<Report>> onInterrupt)
             throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
-        try (VerifyProgress told = new VerifyProgress(console, protocol, decided, atOnce);
+        try (VerifyProgress told = new VerifyProgress(console, protocol, decided, atOnce, onInterrupt.isPresent());
                 CommandSolver solver = second == null ? null : new CommandSolver(second)) {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
@@ -435,7 +435,7 @@ public final class VerifyCommand implements Command {
                     .inferring(!noInfer);
             Report report = told.during(
                     () -> {
-                        onInterrupt.run();
+                        onInterrupt.ifPresentOrElse(decided::tellOrPrint, decided::tell);
                         verifier.cancel();
                         if (solver != null) {
                             solver.stop();

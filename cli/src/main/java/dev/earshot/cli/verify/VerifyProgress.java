@@ -34,6 +34,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final ProgressBar progress;
     private final Decided decided;
     private final Optional<SummaryPrinter> printer;
+    private final boolean isReportPrinted;
     /** What the search for invariants works on, or the long search for runs after it, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
 
@@ -55,16 +56,26 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     });
 
     VerifyProgress(Console console, Protocol<?> protocol, Decided decided) {
-        this(console, protocol, decided, Optional.empty());
+        this(console, protocol, decided, Optional.empty(), false);
     }
 
-    /** Progress that also has the first refutation printed at once, if there is a printer. */
-    VerifyProgress(Console console, Protocol<?> protocol, Decided decided, Optional<SummaryPrinter> printer) {
+    /**
+     * Progress that also has the first refutation printed at once, if there is a printer.
+     *
+     * @param isReportPrinted whether Ctrl-C prints the latest report, so that this may be promised
+     */
+    VerifyProgress(
+            Console console,
+            Protocol<?> protocol,
+            Decided decided,
+            Optional<SummaryPrinter> printer,
+            boolean isReportPrinted) {
         decided.begin(protocol);
         this.protocol = protocol;
         this.progress = new ProgressBar(console, protocol.name(), 1);
         this.decided = decided;
         this.printer = printer;
+        this.isReportPrinted = isReportPrinted;
     }
 
     /**
@@ -146,8 +157,8 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     @Override
-    public void reportedFirst(Report report) {
-        if (decided.reportedFirst(report)) {
+    public void reportedFirst(Supplier<Optional<Report>> report) {
+        if (decided.reportedFirst(report) && isReportPrinted) {
             progress.say("so far   " + protocol.name()
                     + ": Ctrl-C prints a first report, which proves nothing yet; the proofs go on");
         }
@@ -156,8 +167,9 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     @Override
     public void reportedSoFar(Report report) {
         decided.reportedSoFar(report);
-        progress.say("so far   " + protocol.name()
-                + ": the report is ready, and Ctrl-C prints it; long searches for runs against the open claims follow");
+        progress.say("so far   " + protocol.name() + ": "
+                + (isReportPrinted ? "the report is ready, and Ctrl-C prints it; " : "")
+                + "long searches for runs against the open claims follow");
         goal = Optional.of(() -> protocol.name() + ": searching for runs that violate the open claims");
     }
 
@@ -221,7 +233,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     public void firstRefutation(ClaimReport claim) {
         printer.ifPresent(it -> {
             isRefuted.set(true);
-            stage = "checking the other claims";
+            stage = "checking the other claims, which Ctrl-C skips";
             progress.erasedFor(() -> it.printAtOnce(claim));
             decided.printed();
         });

@@ -111,22 +111,47 @@ class DecidedTest {
     }
 
     @Test
-    void a_first_report_is_printed_after_what_was_decided_until_a_later_one_is_ready() {
+    void a_first_report_is_printed_until_a_later_one_is_ready() {
         List<Report> printed = new ArrayList<>();
 
-        assertThat(interruptedAfter(VerifyProgress::reportedFirst, printed))
-                .startsWith("interrupted: OneThirdRule has no verdict; ");
+        assertThat(interruptedAfter((progress, report) -> progress.reportedFirst(() -> Optional.of(report)), printed))
+                .endsWith("interrupted; a first report on OneThirdRule follows\n")
+                .doesNotContain("has no verdict", "without inference");
         assertThat(printed).hasSize(1);
 
         assertThat(interruptedAfter(
                         (progress, report) -> {
                             progress.reportedSoFar(report);
-                            progress.reportedFirst(printed.get(0));
+                            progress.reportedFirst(() -> Optional.of(printed.get(0)));
                         },
                         printed))
                 .startsWith("interrupted during the long searches for runs");
         assertThat(printed).hasSize(2);
         assertThat(printed.get(1)).isNotSameAs(printed.get(0));
+    }
+
+    private String promised(boolean isReportPrinted, Report report) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        AtomicLong nanos = new AtomicLong();
+        Console console = new Console(Path.of(""), caches, err, err, true, true, true, nanos::get, new Folders());
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress = new VerifyProgress(
+                        console, Protocol.of(OneThirdRule<Integer>::new), decided, Optional.empty(), isReportPrinted)) {
+            nanos.set(6_000_000_000L);
+            progress.reportedFirst(() -> Optional.of(report));
+            progress.reportedSoFar(report);
+        }
+        return bytes.toString(UTF_8);
+    }
+
+    @Test
+    void only_a_command_that_prints_a_report_on_ctrl_c_promises_one() {
+        List<Report> printed = new ArrayList<>();
+        interruptedAfter(VerifyProgress::reportedSoFar, printed);
+
+        assertThat(promised(true, printed.get(0))).contains("Ctrl-C prints a first report", "Ctrl-C prints it");
+        assertThat(promised(false, printed.get(0))).contains("long searches").doesNotContain("Ctrl-C");
     }
 
     @Test

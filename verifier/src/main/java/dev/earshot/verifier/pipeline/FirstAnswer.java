@@ -52,14 +52,19 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
     private static final String UNFINISHED = "this is a first report: the proofs, the cross-checks and the searches for"
             + " runs have not ended, and might still prove or refute any claim";
 
+    private static final String STATE_ONE = "state an invariant for the open goal";
+
     /**
      * The obligation that the answer is about.
      *
      * @param name of the goal; for a property, that is the round which does not keep it
+     * @param givenUp the advice of inference, if that has given the goal up
      */
-    private record Goal(ProofObligation obligation, String name, Optional<Trace> step) {}
-
-    private record Answer(Goal goal, String advice, Report report) {}
+    private record Goal(ProofObligation obligation, String name, Optional<Trace> step, Optional<String> givenUp) {
+        Goal(ProofObligation obligation) {
+            this(obligation, obligation.name(), Optional.empty(), Optional.empty());
+        }
+    }
 
     private final ObligationContext<P> context;
     private final BiFunction<ProofGate.FinalVerdicts, List<String>, Report> reports;
@@ -85,9 +90,9 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
             context.soFar.open(context.obligations).stream()
                     .filter(each -> each.claim().equals(open.claim()))
                     .findFirst()
-                    .map(each -> new Goal(each, open.obligation().name(), step.filter(any -> !isGuided())))
-                    .flatMap(goal -> harmlessly(() -> Optional.of(report(goal, advice))))
-                    .ifPresent(context.progress::reportedFirst);
+                    .map(each -> new Goal(
+                            each, open.obligation().name(), step.filter(any -> !isGuided()), Optional.of(advice)))
+                    .ifPresent(this::offerReport);
         }
     }
 
@@ -120,7 +125,8 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
         if (open.isEmpty()) {
             return false;
         }
-        harmlessly(() -> Optional.of(DeepStack.call(() -> answer(open)))).ifPresent(this::tell);
+        harmlessly(() -> Optional.of(DeepStack.call(() -> withStep(open).orElseGet(() -> new Goal(open.get(0))))))
+                .ifPresent(this::tell);
         return true;
     }
 
@@ -133,19 +139,26 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private Answer answer(List<ProofObligation> open) {
-        Goal goal =
-                withStep(open).orElseGet(() -> new Goal(open.get(0), open.get(0).name(), Optional.empty()));
-        String advice = advice(goal);
-        return new Answer(goal, advice, report(goal, advice));
-    }
-
-    private synchronized void tell(Answer answer) {
+    private synchronized void tell(Goal goal) {
         if (isDue()) {
             isGiven = true;
-            context.progress.stillOpen(answer.goal().name(), answer.goal().step(), answer.advice());
-            context.progress.reportedFirst(answer.report());
+            context.progress.stillOpen(goal.name(), goal.step(), advice(goal, "wait, or " + STATE_ONE));
+            offerReport(goal);
         }
+    }
+
+    /** The report is made when it is asked for. That takes no lock, as whoever asks may hold one that a stage waits for. */
+    private void offerReport(Goal told) {
+        context.progress.reportedFirst(() -> context.soFar.isRefuted()
+                ? Optional.empty()
+                : harmlessly(() -> Optional.of(DeepStack.call(() -> report(current(told))))));
+    }
+
+    /** The goal that was told while it is open, and after that the most urgent one, if any. */
+    private Optional<Goal> current(Goal told) {
+        return context.soFar.of(told.obligation()) == ProofsSoFar.Standing.CLOSED
+                ? context.soFar.open(byUrgency()).stream().findFirst().map(Goal::new)
+                : Optional.of(told);
     }
 
     /** The author's claims come before the verifier's. Of those, properties come first, and terminations last. */
@@ -184,10 +197,10 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
                 prover,
                 context.session.groups());
         return OpenGoalExample.executed(context, found)
-                .map(step -> new Goal(obligation, found.obligation().name(), Optional.of(step)));
+                .map(step -> new Goal(obligation, found.obligation().name(), Optional.of(step), Optional.empty()));
     }
 
-    private String advice(Goal goal) {
+    private String advice(Goal goal, String next) {
         if (!context.soFar.of(goal.obligation()).mayBeFalse()) {
             return "the prover has found neither a proof of the open goal nor a counterexample so far";
         }
@@ -197,13 +210,18 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
         String reason = context.soFar.of(goal.obligation()) == ProofsSoFar.Standing.PURSUED
                 ? "inference has found no invariants for the open goal so far"
                 : "inference has not come to the open goal yet";
-        return InvariantStrengthening.advice(context, reason, "wait, or state an invariant for the open goal");
+        return InvariantStrengthening.advice(context, reason, next);
     }
 
     /** No search for a run that reaches a claim has been made, so those claims are left to count as not checked. */
-    private Report report(Goal goal, String advice) {
+    private Report report(Optional<Goal> goal) {
         Map<ProofObligation, ObligationDecision> decided = new LinkedHashMap<>();
-        context.obligations.forEach(each -> decided.put(each, decision(each, goal, advice)));
+        for (ProofObligation each : context.obligations) {
+            Verdict verdict = goal.filter(it -> it.obligation().name().equals(each.name()))
+                    .map(this::verdict)
+                    .orElseGet(() -> standing(each));
+            decided.put(each, decision(each, verdict));
+        }
         List<ClaimReport> claims = new VerdictDerivation(
                         context, new ObligationDecisions(decided), Map.of(), Set.of(), false)
                 .claims().stream()
@@ -212,20 +230,26 @@ final class FirstAnswer<P extends RoundProcess<?, ?>> {
         return reports.apply(ProofGate.beforeChecks(claims), List.of(UNFINISHED));
     }
 
-    private ObligationDecision decision(ProofObligation obligation, Goal goal, String advice) {
-        String className = context.protocol.type().getName();
-        Verdict verdict = switch (context.soFar.of(obligation)) {
+    private Verdict standing(ProofObligation obligation) {
+        return switch (context.soFar.of(obligation)) {
             case CLOSED -> ObligationDecision.proved(context.system);
             case PURSUED, NOT_INDUCTIVE -> unknown("it does not follow from the invariants so far", "");
             case UNPROVED, ATTEMPTED -> unknown("no proof was found so far", "");
             case WAITING -> unknown("it was not tried yet", "");
         };
-        if (obligation.name().equals(goal.obligation().name())) {
-            verdict = goal.step()
-                    .<Verdict>map(step -> new Verdict.NotInductive(
-                            step, ObligationProver.parts(context.culprits, className, step), advice))
-                    .orElseGet(() -> unknown("the open goal is \"" + goal.name() + '"', advice));
-        }
+    }
+
+    private Verdict verdict(Goal goal) {
+        String className = context.protocol.type().getName();
+        String advice = goal.givenUp().orElseGet(() -> advice(goal, STATE_ONE)) + "; see docs/invariants.md";
+        return goal.step()
+                .<Verdict>map(step -> new Verdict.NotInductive(
+                        step, ObligationProver.parts(context.culprits, className, step), advice))
+                .orElseGet(() -> unknown("the open goal is \"" + goal.name() + '"', advice));
+    }
+
+    private ObligationDecision decision(ProofObligation obligation, Verdict verdict) {
+        String className = context.protocol.type().getName();
         return new ObligationDecision(
                 new ObligationReport(
                         obligation.name(),

@@ -6,6 +6,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.crosscheck.CheckResult;
 import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.RequiredCheck;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,7 +94,7 @@ final class ProofGate {
 
     /** The verdicts of a report that does not wait for the cross-checks, and so proves nothing. */
     static FinalVerdicts beforeChecks(List<ClaimReport> provisional) {
-        return withheld(provisional, "its own obligations have proofs, which are not cross-checked yet");
+        return withheld(provisional, ReportNotes.NOT_CROSS_CHECKED);
     }
 
     private static FinalVerdicts withheld(List<ClaimReport> claims, String why) {

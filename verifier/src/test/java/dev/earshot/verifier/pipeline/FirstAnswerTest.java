@@ -11,6 +11,9 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.drafts.QueuedValues;
+import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.ReportStyle;
+import dev.earshot.verifier.report.TerminalReport;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +34,8 @@ class FirstAnswerTest {
     private static final class Verification implements Progress {
         final List<String> events = new CopyOnWriteArrayList<>();
         final List<Report> firstReports = new CopyOnWriteArrayList<>();
+        final List<Supplier<Optional<Report>>> offered = new CopyOnWriteArrayList<>();
+        final List<Report> afterInference = new CopyOnWriteArrayList<>();
         final Report last;
         final long effort;
 
@@ -72,6 +78,11 @@ class FirstAnswerTest {
         }
 
         @Override
+        public void searched() {
+            offered.forEach(report -> afterInference.add(report.get().orElseThrow()));
+        }
+
+        @Override
         public void stillOpen(String goal, Optional<Trace> step, String advice) {
             events.add("open: " + goal + (step.isPresent() ? ", with a step; " : "; ") + advice);
         }
@@ -83,9 +94,10 @@ class FirstAnswerTest {
         }
 
         @Override
-        public void reportedFirst(Report report) {
+        public void reportedFirst(Supplier<Optional<Report>> report) {
             events.add("first report");
-            firstReports.add(report);
+            firstReports.add(report.get().orElseThrow());
+            offered.add(report);
         }
 
         @Override
@@ -149,6 +161,44 @@ class FirstAnswerTest {
 
         assertThat(told.firstReports).singleElement().matches(it -> it.exitCode() != 0);
         assertThat(told.last.exitCode()).isZero();
+    }
+
+    private static String printed(Report report) {
+        return new TerminalReport(ReportStyle.SHORT, Replays.none()).of(report, Optional.empty());
+    }
+
+    @Test
+    void a_first_report_says_how_the_obligations_stand_when_it_is_asked_for() {
+        Verification told = new Verification(Protocol.of(Fuse::new), 0);
+
+        assertThat(printed(told.firstReports.get(0)))
+                .contains("never fired", "see docs/invariants.md")
+                .doesNotContain("wait");
+        assertThat(verdicts(told.afterInference.get(0)))
+                .isNotEmpty()
+                .allMatch(it -> it instanceof Verdict.Unknown open && open.why().contains("not cross-checked yet"));
+    }
+
+    @Test
+    void a_first_report_calls_no_obligation_open_that_has_a_proof() {
+        Report report = new Verification(Protocol.of(Fuse::new), 0).afterInference.get(0);
+        Report.ClaimReport claim = report.claims().get(0);
+        Report ofOneClaim = new Report(
+                report.protocol(),
+                report.className(),
+                report.rounds(),
+                report.relations(),
+                report.refusals(),
+                List.of(claim),
+                report.notes(),
+                report.validation(),
+                report.explored(),
+                report.stoppedByClock(),
+                report.environment(),
+                report.secondOpinion(),
+                report.time());
+
+        assertThat(printed(ofOneClaim)).contains("not cross-checked yet").doesNotContain("open: ");
     }
 
     @Test
