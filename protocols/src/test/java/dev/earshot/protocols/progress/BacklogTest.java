@@ -140,6 +140,16 @@ class BacklogTest {
         assertThat(scenario.backlog("0.7").open()).isLessThan(LONG);
     }
 
+    /** The first round of OneThirdRule waits for all, so after a crash that nobody suspects, each instance times out. */
+    @Tag("medium")
+    @Test
+    void a_group_recovers_although_each_instance_needs_a_timeout() {
+        Scenario scenario = new Scenario(
+                "OneThirdRule", 5, 7.78, "delay: uniform(1ms, 80ms)", "compute: 10ms", "crash: p0@9s", outage(5, 5));
+
+        assertThat(scenario.backlog("0.7").open()).isLessThan(5);
+    }
+
     @Tag("medium")
     @Test
     void one_slow_member_on_a_slow_network_does_not_stop_the_others() {

@@ -639,7 +639,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
-    /** No timer runs from now on. The process still catches up when it is far behind. */
+    /** No timer runs from now on. The process still catches up when it is far behind, or has heard a majority. */
     void hold() {
         attempt.hold(now);
         isInterrupted |= !isDormant;
@@ -857,6 +857,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private Cause reasonWithoutEnough(boolean lags) {
+        if (lags && attempt.isHeld() && 2 * inbox.size() > context.n) {
+            // no timer would end its wait for the rest, and the others may need it in their round
+            return Cause.CATCH_UP;
+        }
         if (lags && pacing == null && context.isSwift) {
             pacing = new SynchroniserAdapter(this, this::newSwiftPacer);
         }

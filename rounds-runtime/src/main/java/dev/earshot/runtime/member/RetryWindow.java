@@ -211,6 +211,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
     void timerRanOut(LiveInstance<P> it) {
         size.watch(turn.clock());
+        size.noteTimeoutWait(turn.timeoutWait());
         size.noteLateness(turn.now() - it.deadline);
         AttemptClock attempt = it.machine.attempt();
         long elapsed = attempt.elapsed(turn.clock());
@@ -409,6 +410,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             return;
         }
         reconsiderRanks(contender, hadPlace);
+        size.noteTimeoutWait(turn.timeoutWait());
         isStalled = false;
         lastDecided = it.number;
         needsTimeouts = it.machine.expiredTimeouts() > 0;

@@ -16,6 +16,9 @@ import java.util.function.LongUnaryOperator;
 
 /** Carries out the effects of the instance whose machine is running. */
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
+    /** About so many instances count for {@link #timeoutWait}. */
+    private static final int RECENT = 8;
+
     private final int self;
     private final int n;
     private final MemberInterceptor<P> environment;
@@ -32,6 +35,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long clock;
     private long lastResultAt = Long.MIN_VALUE;
     private long leastTimeout;
+    private long timeoutWait;
     private boolean unsynced;
     /** The processes that have long not been heard. */
     private PidSet silent = PidSet.empty();
@@ -103,9 +107,15 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         return leastTimeout;
     }
 
+    /** The mean first timeout of the instances that have lately got a result; one without an expired timeout counts as 0. */
+    long timeoutWait() {
+        return timeoutWait;
+    }
+
     private void noteResult() {
         long first = current.machine.attempt().firstTimeout();
         leastTimeout = first > 0 && (leastTimeout == 0 || first < leastTimeout) ? first : leastTimeout;
+        timeoutWait += ((current.machine.expiredTimeouts() > 0 ? first : 0) - timeoutWait) / RECENT;
         lastResultAt = clock;
     }
 

@@ -65,6 +65,8 @@ public final class WindowSize {
     private double places = MOST;
     private long firstTimeout = Long.MAX_VALUE;
     private long largestTimeout = Long.MAX_VALUE;
+    /** A queue up to this long may be a burst of instances that time out together. */
+    private long burst;
     /** For how long recent instances have had their places. */
     private long stay;
     /** The last cut shows in the round trips from this time on. */
@@ -116,6 +118,14 @@ public final class WindowSize {
         return firstTimeout;
     }
 
+    /**
+     * Recent instances have waited this long for a timeout, on average. They then come in bursts, and the group would
+     * be idle between those unless they may queue for half of that time.
+     */
+    public void noteTimeoutWait(long nanos) {
+        burst = nanos / 2;
+    }
+
     /** The policy backs off at least to this timeout. */
     public void noteLargestTimeout(long nanos) {
         largestTimeout = nanos;
@@ -135,7 +145,7 @@ public final class WindowSize {
     }
 
     private long aim(RoundTrip trip) {
-        return atLeastNoticeable(Math.min(AIM * firstTimeout, largestTimeout / PART), trip);
+        return atLeastNoticeable(Math.max(burst, Math.min(AIM * firstTimeout, largestTimeout / PART)), trip);
     }
 
     private double factor(RoundTrip trip) {
@@ -270,7 +280,7 @@ public final class WindowSize {
      * @return whether the number was cut
      */
     public boolean cutIfLate(int running, long lateNanos) {
-        if (lateNanos <= Math.max(LEAST_AIM_NANOS, AIM * firstTimeout)) {
+        if (lateNanos <= Math.max(burst, Math.max(LEAST_AIM_NANOS, AIM * firstTimeout))) {
             return false;
         }
         places = Math.max(FEWEST, running * ((double) firstTimeout / lateNanos));
