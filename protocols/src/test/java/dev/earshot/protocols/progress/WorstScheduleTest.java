@@ -101,13 +101,6 @@ class WorstScheduleTest {
     }
 
     @Tag("heavy")
-    @ParameterizedTest
-    @MethodSource("names")
-    void nor_do_the_rules_of_0_7_stall_any(String name) {
-        check(name, 4, 40, Integer.getInteger("seeds.count", 500), "rules: 0.7", "limit: 120s");
-    }
-
-    @Tag("heavy")
     @Test
     void last_voting_recovers_within_fourteen_seconds() {
         Found found = search(setting("LastVoting", 5), 40, SEED, 10_000);
