@@ -46,10 +46,14 @@ public final class Decided implements AutoCloseable {
     private final Map<String, String> lines = new LinkedHashMap<>();
 
     private final List<ClaimReport> advised = new ArrayList<>();
-    private Optional<Map.Entry<String, Trace>> refutation = Optional.empty();
+    /** By claim, the runs that are not on stdout, the first one first. */
+    private final Map<String, Trace> runs = new LinkedHashMap<>();
+
     private Optional<ObligationReport> notInductive = Optional.empty();
     private boolean isInferring;
-    private boolean isRunPrinted;
+    /** The claim whose run is on stdout. */
+    private Optional<String> printed = Optional.empty();
+
     private InferenceCheckpoint inferred;
     private Optional<Supplier<String>> goal = Optional.empty();
     /** What was said when inference failed. */
@@ -90,21 +94,24 @@ public final class Decided implements AutoCloseable {
         advised.clear();
         notInductive = Optional.empty();
         isInferring = false;
-        isRunPrinted = false;
+        printed = Optional.empty();
         failedInference = Optional.empty();
         first = Optional.empty();
         interim = Optional.empty();
-        refutation = Optional.empty();
+        runs.clear();
     }
 
     /** Keeps the run that breaks a claim. */
     synchronized void refuted(String claim, Trace run) {
-        refutation = Optional.of(Map.entry(claim, run));
+        if (!printed.equals(Optional.of(claim))) {
+            runs.putIfAbsent(claim, run);
+        }
     }
 
-    /** A run is on stdout, so an interruption need show none. */
-    synchronized void printed() {
-        isRunPrinted = true;
+    /** The run against this claim is on stdout, so an interruption need not show it. */
+    synchronized void printed(String claim) {
+        printed = Optional.of(claim);
+        runs.remove(claim);
     }
 
     /** The search for invariants has begun; the advice on claims waits for its end. */
@@ -186,7 +193,7 @@ public final class Decided implements AutoCloseable {
      * {@link #tell}s.
      */
     synchronized void tellOrPrint(Consumer<Report> print) {
-        Optional<Report> latest = refutation.isPresent() || isRunPrinted
+        Optional<Report> latest = !runs.isEmpty() || printed.isPresent()
                 ? Optional.empty()
                 : interim.or(() -> first.flatMap(Supplier::get));
         if (latest.isEmpty()) {
@@ -209,13 +216,24 @@ public final class Decided implements AutoCloseable {
                 + " decided"
                 + (inferred.claims() == 0 ? "" : ", " + Words.count(inferred.claims(), "claim") + " closed")
                 + "\n" + openObligations());
-        if (isRunPrinted) {
-            return;
+        if (!runs.isEmpty()) {
+            say(refutations());
+        } else if (printed.isEmpty()) {
+            say(isInferring ? adviceOnInference() : advice());
         }
-        say(refutation
-                .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunStory.of(it.getValue())
-                        + RunTable.of(it.getValue()))
-                .orElseGet(() -> isInferring ? adviceOnInference() : advice()));
+    }
+
+    /** Names each refuted claim, and shows the first run. */
+    private String refutations() {
+        StringBuilder text = new StringBuilder();
+        runs.forEach((claim, run) -> {
+            boolean isFirst = text.isEmpty();
+            text.append("REFUTED  " + protocol + "." + claim + "\n");
+            if (isFirst) {
+                text.append(RunStory.of(run)).append(RunTable.of(run));
+            }
+        });
+        return text.toString();
     }
 
     private void say(String text) {

@@ -220,10 +220,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     @Override
     public void refuted(String claim, Trace run) {
         Schedule schedule = run.schedule();
+        decided.refuted(claim, run);
         if (isRefuted.getAndSet(true)) {
             return;
         }
-        decided.refuted(claim, run);
         stage = "\"" + claim + "\" is refuted; checking the other claims";
         progress.log("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
                 + Words.count(schedule.rounds().size(), "round") + "; the search for other and shorter runs goes on");
@@ -235,7 +235,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
             isRefuted.set(true);
             stage = "checking the other claims, which Ctrl-C skips";
             progress.erasedFor(() -> it.printAtOnce(claim));
-            decided.printed();
+            decided.printed(claim.name());
         });
     }
 

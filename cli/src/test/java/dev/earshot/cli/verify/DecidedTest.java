@@ -61,6 +61,16 @@ class DecidedTest {
     }
 
     @Test
+    void every_refuted_claim_is_named() {
+        assertThat(interrupted(spec -> {
+                    spec.invariant("assumed", g -> g.none(p -> p.decided()));
+                    spec.property("claimed", g -> g.none(p -> p.decided()));
+                }))
+                .contains("REFUTED  OneThirdRule.assumed\n", "REFUTED  OneThirdRule.claimed\n")
+                .containsOnlyOnce("1 Vote");
+    }
+
+    @Test
     void inference_leaves_its_closed_claims_their_lemmas_and_a_next_step() {
         assertThat(interrupted(
                         spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided())),
