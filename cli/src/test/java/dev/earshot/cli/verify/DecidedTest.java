@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +41,11 @@ class DecidedTest {
     }
 
     private String interrupted(Specification<OneThirdRule<Integer>> claims, UnaryOperator<Verifier> setup) {
+        return interrupted(claims, setup, decided -> {});
+    }
+
+    private String interrupted(
+            Specification<OneThirdRule<Integer>> claims, UnaryOperator<Verifier> setup, Consumer<Decided> meanwhile) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(bytes, true, UTF_8);
         Console console = new Console(Path.of(""), caches, err, err, false, false, false, () -> 0, new Folders());
@@ -48,6 +55,7 @@ class DecidedTest {
                 setup.apply(new Verifier(Options.usual().validating(10), progress, Reader.create()))
                         .verify(protocol);
             }
+            meanwhile.accept(decided);
             bytes.reset();
             decided.tell();
         }
@@ -60,14 +68,23 @@ class DecidedTest {
                 .contains("REFUTED  OneThirdRule.claimed\n", "1 Vote", "decides");
     }
 
+    private static void twoFalseClaims(Spec<OneThirdRule<Integer>> spec) {
+        spec.invariant("assumed", g -> g.none(p -> p.decided()));
+        spec.property("claimed", g -> g.none(p -> p.decided()));
+    }
+
     @Test
     void every_refuted_claim_is_named() {
-        assertThat(interrupted(spec -> {
-                    spec.invariant("assumed", g -> g.none(p -> p.decided()));
-                    spec.property("claimed", g -> g.none(p -> p.decided()));
-                }))
+        assertThat(interrupted(DecidedTest::twoFalseClaims))
                 .contains("REFUTED  OneThirdRule.assumed\n", "REFUTED  OneThirdRule.claimed\n")
                 .containsOnlyOnce("1 Vote");
+    }
+
+    @Test
+    void a_run_on_stdout_does_not_hide_that_against_another_claim() {
+        assertThat(interrupted(DecidedTest::twoFalseClaims, UnaryOperator.identity(), it -> it.printed("assumed")))
+                .contains("REFUTED  OneThirdRule.claimed\n", "1 Vote")
+                .doesNotContain("REFUTED  OneThirdRule.assumed");
     }
 
     @Test
