@@ -27,7 +27,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final Lingering<P> done;
     private final Outcomes<P> outcomes;
     private final MachinePool<P> machines;
-    private final PastResults archive;
+    private PastResults archive;
     final Stragglers stragglers;
     /** The results of instances that have ended here and are not over; null if only the archive keeps results. */
     private final Map<Long, Object> retained;
@@ -270,6 +270,10 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         if (retained != null) {
             retained.clear();
         }
+    }
+
+    void allowGaps() {
+        archive = archive.byAge();
     }
 
     /** Returns null if no result is known. */

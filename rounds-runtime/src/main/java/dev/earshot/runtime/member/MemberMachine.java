@@ -529,6 +529,17 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         live.over(number);
     }
 
+    /**
+     * Tells an {@linkplain Builder#overseen overseen} process that the numbers of instances need not be consecutive.
+     * Otherwise a result may displace a recent one from the archive.
+     *
+     * @hidden
+     */
+    @Internal
+    public void allowGaps() {
+        live.allowGaps();
+    }
+
     /** The number of messages that wait here: delayed ones, early ones, and those that came in a pause. */
     public int held() {
         return environment.held() + router.waiting();

@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayQueue;
 
@@ -17,6 +18,9 @@ sealed interface PastResults {
 
     /** Adds all that are known. */
     void addTo(Map<Long, Object> all);
+
+    /** The same results, in a store that suits any numbers. */
+    PastResults byAge();
 
     /** Keeps those that were put last, whatever their numbers. */
     final class ByAge implements PastResults {
@@ -54,9 +58,14 @@ sealed interface PastResults {
         public void addTo(Map<Long, Object> all) {
             results.forEach(all::put);
         }
+
+        @Override
+        public PastResults byAge() {
+            return this;
+        }
     }
 
-    /** A result's place is its instance number modulo the capacity. This is faster, and suits only rising numbers. */
+    /** A result's place is its number modulo the capacity. This is faster, and suits only consecutive numbers. */
     final class ByNumber implements PastResults {
         private final int capacity;
         /** They grow to the capacity at the second result, since most simulations have one instance. */
@@ -102,6 +111,15 @@ sealed interface PastResults {
                     all.put(numbers[i], results[i]);
                 }
             }
+        }
+
+        @Override
+        public PastResults byAge() {
+            Map<Long, Object> inOrder = new TreeMap<>();
+            addTo(inOrder);
+            PastResults byAge = new ByAge(capacity);
+            inOrder.forEach(byAge::put);
+            return byAge;
         }
     }
 }

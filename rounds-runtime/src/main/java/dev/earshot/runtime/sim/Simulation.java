@@ -90,6 +90,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private long now;
     private long order;
     private long lastNumber;
+    /** Whether the number of some instance did not follow the one before. */
+    private boolean hasGaps;
 
     /**
      * A group at time 0.
@@ -171,7 +173,11 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         if (recovery != null) {
             machine.journal(recovery.journal(p)).syncTime(recovery.journal(p)::beginSync);
         }
-        return machine.build();
+        MemberMachine<P> built = machine.build();
+        if (hasGaps) {
+            built.allowGaps();
+        }
+        return built;
     }
 
     /**
@@ -274,6 +280,10 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
                     + inputs.size() + " inputs for a group of " + n);
         }
         protocol.requireOrdered(inputs);
+        if (!hasGaps && lastNumber != 0 && number != lastNumber + 1) {
+            hasGaps = true;
+            members.forEach(MemberMachine::allowGaps);
+        }
         lastNumber = number;
         Instance<P> told = recovery == null ? instance : recovery.open(number, inputs, instance, patient);
         for (int p = 0; p < n; p++) {

@@ -9,6 +9,7 @@ import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.specs.toy.ToyOneThirdRule;
@@ -160,6 +161,26 @@ class SimulationTest {
         assertThatThrownBy(() -> Episode.start(simulation, large, 1, List.of(1, 2, 3)))
                 .hasMessage("the inputs 1,2,3 of ToyOneThirdRule violate the precondition \"there are many\", so the"
                         + " claims do not cover such a run");
+    }
+
+    @Test
+    void a_process_that_was_cut_off_is_told_each_result_whatever_the_gaps_between_the_numbers() {
+        for (long gap : new long[] {1, 4096, 1L << 40}) {
+            Faults faults = fiveMillis().isolate(4, Pid.of(3));
+            Simulation<ToyOneThirdRule<Integer>> simulation = new Simulation<>(ONE_THIRD, 4, timeout(20), faults, 0);
+            List<Episode<ToyOneThirdRule<Integer>>> episodes = IntStream.rangeClosed(1, 3)
+                    .mapToObj(i -> Episode.start(simulation, ONE_THIRD, i * gap, List.of(i, i, i, i)))
+                    .toList();
+            simulation.at(LIMIT, faults::heal);
+            while (!episodes.stream().allMatch(Episode::isOver) && simulation.advance(2 * LIMIT)) {
+                assertThat(simulation.now()).isBetween(0L, 2 * LIMIT);
+            }
+
+            assertThat(episodes)
+                    .as("gap %d", gap)
+                    .map(it -> it.result(3).map(Episode.Result::value).orElse("none"))
+                    .containsExactly(1, 2, 3);
+        }
     }
 
     @Test
