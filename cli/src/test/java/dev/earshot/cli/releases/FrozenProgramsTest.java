@@ -134,6 +134,21 @@ class FrozenProgramsTest {
         }
     }
 
+    @Tag("medium")
+    @Test
+    void a_program_that_reads_decisions_and_selects_rules_returns_what_it_did() throws Exception {
+        for (Path classes : List.of(FrozenRelease.EIGHTH.file("classes.jar"), FrozenRelease.EIGHTH.compiled())) {
+            assertThat(FrozenRelease.run(classes, "Reading", Files.createTempDirectory(folder, "run")))
+                    .isEqualTo(FrozenRelease.EIGHTH.returned("Reading"));
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void a_program_that_allows_telling_and_excepts_a_constructor_returns_what_it_did() throws Exception {
+        assertBothReturnWhatTheyDid(FrozenRelease.EIGHTH, "Covering");
+    }
+
     /** Both the frozen class files and the sources, compiled again. */
     private static void assertBothReturnWhatTheyDid(FrozenRelease release, String name) throws Exception {
         for (Path classes : List.of(release.file("classes.jar"), release.compiled())) {

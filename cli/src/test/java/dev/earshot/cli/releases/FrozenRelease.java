@@ -27,7 +27,8 @@ enum FrozenRelease {
     FOURTH("0.3.0"),
     FIFTH("0.4.0"),
     SIXTH("0.5.0"),
-    SEVENTH("0.6.0");
+    SEVENTH("0.6.0"),
+    EIGHTH("0.7.0");
 
     private static final Map<FrozenRelease, Path> COMPILED = new ConcurrentHashMap<>();
 

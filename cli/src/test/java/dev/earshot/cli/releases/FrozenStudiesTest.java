@@ -66,7 +66,8 @@ class FrozenStudiesTest {
                                         "liars",
                                         "own",
                                         "catalogue")
-                                .map(study -> Arguments.of(FrozenRelease.SEVENTH, study, 0)))
+                                .map(study -> Arguments.of(FrozenRelease.SEVENTH, study, 0)),
+                        Stream.of("outage", "told").map(study -> Arguments.of(FrozenRelease.EIGHTH, study, 0)))
                 .flatMap(studies -> studies);
     }
 
