@@ -149,6 +149,8 @@ class RunStoryTest {
     static final class Filler extends DecidingProcess<Integer, Integer> {
         int[] slots = new int[2];
         int level;
+        int chosen;
+        int switched;
 
         @Override
         protected void init(Integer input) {}
@@ -172,6 +174,15 @@ class RunStoryTest {
                 slots[1] = 1;
                 raise(1);
                 raise(7);
+                chosen = level > 1
+                        // each branch has a line of its own
+                        ? Math.abs(level)
+                        : level < 0 ? 1 : 0;
+                switched = switch (level) {
+                    case 7 -> 7;
+                    case 8 -> 1;
+                    default -> 0;
+                };
             }
         }
     }
@@ -193,6 +204,13 @@ class RunStoryTest {
     void a_line_of_another_method_comes_with_its_call() throws IOException {
         assertThat(storyOfFiller(g -> g.forAll(p -> p.level < 5)))
                 .endsWith("round 1" + at("level = to;") + ", " + at("raise(7);").strip() + "\n");
+    }
+
+    @Test
+    void a_value_from_one_of_several_branches_is_not_blamed_on_the_last() throws IOException {
+        assertThat(storyOfFiller(g -> g.forAll(p -> p.chosen < 5))).endsWith(at("chosen = level > 1") + "\n");
+        assertThat(storyOfFiller(g -> g.forAll(p -> p.switched < 5)))
+                .endsWith(at("switched = switch (level) {") + "\n");
     }
 
     @Test

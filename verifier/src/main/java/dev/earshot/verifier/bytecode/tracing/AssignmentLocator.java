@@ -25,7 +25,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -150,11 +149,12 @@ public final class AssignmentLocator {
     }
 
     private static void addProbes(ClassNode type, MethodNode method) {
-        int line = 0;
-        for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction instanceof LineNumberNode number) {
-                line = number.line;
-            } else if (line > 0 && mayWrite(instruction)) {
+        AbstractInsnNode[] instructions = method.instructions.toArray();
+        int[] lines = StatementLines.of(method.instructions);
+        for (int i = 0; i < instructions.length; i++) {
+            AbstractInsnNode instruction = instructions[i];
+            int line = lines[i];
+            if (line > 0 && mayWrite(instruction)) {
                 InsnList probe = new InsnList();
                 probe.add(new LdcInsnNode(Type.getObjectType(type.name).getClassName()));
                 probe.add(new LdcInsnNode(method.name));
