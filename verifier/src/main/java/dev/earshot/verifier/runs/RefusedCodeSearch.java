@@ -59,11 +59,21 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
             Map<String, Trace> runs = sampled.runs().isEmpty() ? explored.broken() : sampled.runs();
             return new RefusedCodeSearch(
                     runs,
-                    UNPROVED + (runs.isEmpty() ? "" : "for the other claims, ") + String.join("; ", searched)
+                    UNPROVED + scope(!named.isEmpty(), !runs.isEmpty()) + String.join("; ", searched)
                             + "; explore checks every run of a small group");
         } catch (ProtocolException | IllegalArgumentException e) {
             return new RefusedCodeSearch(Map.of(), UNPROVED + "it could not be sampled either: " + e.getMessage());
         }
+    }
+
+    /** Says of which claims the searches speak, unless that is all of them. */
+    private static String scope(boolean isSelection, boolean isAnyRefuted) {
+        if (isSelection) {
+            return isAnyRefuted
+                    ? "only the selected claims were checked; for the rest of those, "
+                    : "only the selected claims were checked; ";
+        }
+        return isAnyRefuted ? "for the other claims, " : "";
     }
 
     /** Adds the runs against safety claims to the findings, and gives clauses that say how far the exploration came. */

@@ -75,6 +75,21 @@ class RefusedCodeSearchTest {
     }
 
     @Test
+    void the_note_says_nothing_of_claims_that_were_not_selected() {
+        Protocol<CombinationLock> lock = Protocol.of(CombinationLock::new).withClaims(spec -> {
+            spec.property(SHUT, g -> g.none(p -> p.dialled > 0));
+            spec.property("also false", g -> g.none(p -> p.dialled > 1));
+        });
+
+        RefusedCodeSearch search = RefusedCodeSearch.of(lock, Set.of(SHUT), Options.usual(), () -> false);
+
+        assertThat(search.runs()).containsOnlyKeys(SHUT);
+        assertThat(search.note())
+                .contains("only the selected claims were checked")
+                .doesNotContain("other claims");
+    }
+
+    @Test
     void a_claim_that_holds_gets_only_a_note_on_what_was_searched() {
         RefusedCodeSearch search = RefusedCodeSearch.of(openedBy(-1), Set.of(), Options.usual(), () -> false);
 
