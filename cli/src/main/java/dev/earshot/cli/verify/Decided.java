@@ -66,6 +66,9 @@ public final class Decided implements AutoCloseable {
     private final Map<String, String> open = new HashMap<>();
 
     private String protocol = "";
+    /** What an interruption says of the other protocols of the command. */
+    private String others = "";
+
     private IOException failure;
     private boolean isInterrupted;
 
@@ -85,7 +88,25 @@ public final class Decided implements AutoCloseable {
         }
     }
 
-    /** What comes next is of this protocol. */
+    /**
+     * Goes on to the next protocol of the command.
+     *
+     * @param failures the closing lines of the earlier protocols that have failed
+     * @param later the protocols that follow this one
+     */
+    synchronized void nextProtocol(String failures, List<Protocol<?>> later) {
+        others = failures + unverified(later);
+        runs.clear();
+    }
+
+    /** The lines by which an interruption names these protocols. */
+    static String unverified(List<Protocol<?>> protocols) {
+        return protocols.stream()
+                .map(each -> "interrupted: " + each.name() + " was not verified\n")
+                .collect(Collectors.joining());
+    }
+
+    /** A verification of this protocol begins. The runs that one with another seed has found stay. */
     synchronized void begin(Protocol<?> next) {
         protocol = next.name();
         lines.clear();
@@ -98,7 +119,6 @@ public final class Decided implements AutoCloseable {
         failedInference = Optional.empty();
         first = Optional.empty();
         interim = Optional.empty();
-        runs.clear();
     }
 
     /** Keeps the run that breaks a claim. */
@@ -221,6 +241,7 @@ public final class Decided implements AutoCloseable {
         } else if (printed.isEmpty()) {
             say(isInferring ? adviceOnInference() : advice());
         }
+        say(others);
     }
 
     /** Names each refuted claim, and shows the first run. */

@@ -296,6 +296,8 @@ public final class VerifyCommand implements Command {
         ProofStore store = noCache ? ProofStore.none() : given.orElseGet(() -> store(console));
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
+            List<Protocol<?>> later = protocols.subList(reports.size() + 1, protocols.size());
+            decided.nextProtocol(reports.isEmpty() ? "" : Reports.of(reports).failures(), later);
             SummaryPrinter summary = new SummaryPrinter(console, protocol, runs, verbose);
             Optional<SummaryPrinter> atOnce = Optional.of(summary).filter(any -> isReadByPeople() && !obligations);
             Consumer<Report> add = report -> {
@@ -303,9 +305,7 @@ public final class VerifyCommand implements Command {
                 tell(console, protocol, report, runs, summary);
             };
             Consumer<Report> onInterrupt = add.andThen(any -> {
-                protocols
-                        .subList(reports.size(), protocols.size())
-                        .forEach(later -> console.err().println("interrupted: " + later.name() + " was not verified"));
+                console.err().print(Decided.unverified(later));
                 print(console, runs, reports);
             });
             add.accept(

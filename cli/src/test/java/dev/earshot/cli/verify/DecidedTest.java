@@ -88,6 +88,26 @@ class DecidedTest {
     }
 
     @Test
+    void the_run_of_an_earlier_seed_stays() {
+        Protocol<?> again = Protocol.of(OneThirdRule<Integer>::new);
+
+        assertThat(interrupted(DecidedTest::twoFalseClaims, UnaryOperator.identity(), it -> it.begin(again)))
+                .contains("REFUTED  OneThirdRule.claimed\n", "1 Vote");
+    }
+
+    @Test
+    void earlier_failures_and_later_protocols_are_named() {
+        Protocol<?> other = Protocol.of(OneThirdRule<Integer>::new);
+
+        assertThat(interrupted(DecidedTest::twoFalseClaims, UnaryOperator.identity(), it -> {
+                    it.nextProtocol("FAILED  Earlier.agreement\n", List.of(other));
+                    it.begin(other);
+                }))
+                .endsWith("FAILED  Earlier.agreement\ninterrupted: OneThirdRule was not verified\n")
+                .doesNotContain("REFUTED");
+    }
+
+    @Test
     void inference_leaves_its_closed_claims_their_lemmas_and_a_next_step() {
         assertThat(interrupted(
                         spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided())),
