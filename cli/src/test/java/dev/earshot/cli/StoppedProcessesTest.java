@@ -135,10 +135,11 @@ class StoppedProcessesTest {
 
         refutesAgreement(ran);
         assertThat(ran.out()).contains("""
-                  round |  p0                    |  p1
-                  init  |  x=0                   |  x=1
-                    1   |  heard {0}  decision=0 |  heard {1}
-                    2   |  stopped               |  heard {1}  decision=1
+                  round      | p0                                         | p1
+                  init       | x=0                                        | x=1
+                  1 Order    | sends 0 to all; got p0; lost p1; decides 0 | sends 1 to all; got p1; lost p0
+                    coord p0 |                                            |
+                  2 Order    | stopped                                    | sends 1 to all; got p1; decides 1
                 """);
         assertThat(Files.readString(folder.resolve("target/earshot/simulate-Obedient-agreement.itf.json"))
                         .replaceAll("java:\\d+", ""))

@@ -56,11 +56,6 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
         return told("", "executed", RunTable.of(trace, tableWidth));
     }
 
-    /** The same with the table of heard-of sets, for simulations, whose output for a seed stays the same. */
-    public String textOfSimulation() {
-        return withoutAdvice("", "executed", "", trace.table());
-    }
-
     /**
      * The same with the values of the parameters, which the command line of a replay does not show.
      *
@@ -75,10 +70,6 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
     }
 
     private String told(String parameters, String how, String table) {
-        return withoutAdvice(parameters, how, RunStory.of(trace), table) + ChangingLiars.note(trace);
-    }
-
-    private String withoutAdvice(String parameters, String how, String story, String table) {
         Violation violation = violation();
         String done = violation.isIndeterminate() ? "in a run" : how;
         String place =
@@ -90,9 +81,9 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 + trace.schedule().n() + parameters + ", "
                 + Words.count(trace.schedule().rounds().size(), "round")
                 + (shrunk ? " (shrunk)" : "") + ", " + done + "\n"
-                + (isFromInitialState() ? "" : "  the first state may be unreachable\n") + story + "  "
+                + (isFromInitialState() ? "" : "  the first state may be unreachable\n") + RunStory.of(trace) + "  "
                 + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + ClaimQuote.of(trace) + table
-                + outside;
+                + outside + ChangingLiars.note(trace);
     }
 
     /** For a program. */

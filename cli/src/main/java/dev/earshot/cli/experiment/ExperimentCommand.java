@@ -295,8 +295,8 @@ public final class ExperimentCommand extends Question implements Shardable {
         Refutation<?> refutation = new Refutation<>(algorithm, trace, false);
         Path kept = Path.of("target", "earshot").resolve(refutation.fileName("experiment"));
         Recordings.write(console, kept, algorithm, trace);
-        return (real ? refutation.text(console.tableWidth()) + refutation.late() : refutation.textOfSimulation())
-                + "  replay:  " + classPath.replaying(kept) + "\n";
+        return refutation.text(console.tableWidth()) + (real ? refutation.late() : "") + "  replay:  "
+                + classPath.replaying(kept) + "\n";
     }
 
     private static Map<String, String> environment(

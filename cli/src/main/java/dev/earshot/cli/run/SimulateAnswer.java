@@ -73,8 +73,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
     }
 
     /** A claim was false in the last run, which is kept in the file and which the command replays. */
-    Answer refuted(Refutation<?> refutation, Path file, String replay) {
-        String text = refutation.textOfSimulation() + "  found after " + strength() + "   " + circumstances() + "\n"
+    Answer refuted(Refutation<?> refutation, Path file, String replay, int tableWidth) {
+        String text = refutation.text(tableWidth) + "  found after " + strength() + "   " + circumstances() + "\n"
                 + LauncherScript.showing(replay);
         return ObservedRunVerdicts.refuted(
                 all.protocol(),

@@ -253,7 +253,7 @@ public final class SimulateCommand extends Question implements Shardable {
         if (trace.violation().isPresent()) {
             Refutation<P> refutation = new Refutation<>(algorithm, trace, false);
             Path kept = RunFiles.write(console, options.kept("simulate", refutation), algorithm, trace);
-            return found.refuted(refutation, kept, protocol.classPath.replaying(kept));
+            return found.refuted(refutation, kept, protocol.classPath.replaying(kept), console.tableWidth());
         }
         if (failing.isPresent() && failing.get().episode().failure().isPresent()) {
             return found.undefined(
