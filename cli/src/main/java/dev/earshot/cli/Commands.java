@@ -52,6 +52,12 @@ final class Commands {
     /** The options that are answered without any command. */
     private static final Set<String> OWN_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
+    /** The columns of the help in a pipe, and the most on a terminal. */
+    private static final int HELP_WIDTH = 100;
+
+    /** Picocli refuses fewer than 55 columns, and needs some beside the longest options. */
+    private static final int NARROWEST_HELP = 60;
+
     private static final List<Class<?>> ALL = List.of(
             ListCommand.class,
             ShowCommand.class,
@@ -109,13 +115,20 @@ final class Commands {
                 .orElseGet(Commands::line);
     }
 
+    /** Lets the help fit a terminal with so many columns; 0 stands for a pipe. */
+    static void fitHelp(CommandLine line, int columns) {
+        if (columns > 0 && columns < HELP_WIDTH) {
+            line.setUsageHelpWidth(Math.max(columns, NARROWEST_HELP));
+        }
+    }
+
     private static CommandLine line(List<Class<?>> commands) {
         CommandLine line = new CommandLine(new Commands());
         // a reference to a method of picocli would keep its class out of the class archive
         for (Class<?> command : commands) {
             line.addSubcommand(command);
         }
-        line.setUsageHelpWidth(100);
+        line.setUsageHelpWidth(HELP_WIDTH);
         line.setUsageHelpLongOptionsMaxWidth(30);
         line.setInterpolateVariables(false);
         line.setExpandAtFiles(false);

@@ -56,6 +56,7 @@ public final class Shell {
 
     private static int answered(Console console, Consumer<Command> prepare, String... args) {
         CommandLine line = Commands.lineFor(args);
+        Commands.fitHelp(line, console.columns());
         try {
             return dispatch(console, prepare, line.parseArgs(args)).code();
         } catch (ParameterException e) {

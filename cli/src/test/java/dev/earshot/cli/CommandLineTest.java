@@ -56,6 +56,35 @@ class CommandLineTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("\u001b[1mlist");
     }
 
+    private String helpWithin(int columns, String... args) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream printer = new PrintStream(out, true, StandardCharsets.UTF_8);
+        Shell.run(
+                new Console(
+                        folder,
+                        folder,
+                        printer,
+                        printer,
+                        false,
+                        false,
+                        false,
+                        columns,
+                        System::nanoTime,
+                        new Folders()),
+                args);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void help_fits_the_terminal() {
+        assertThat(helpWithin(80, "--help").lines()).isNotEmpty().allMatch(line -> line.length() <= 80);
+        for (String command : Commands.line().getSubcommands().keySet()) {
+            assertThat(helpWithin(80, command, "--help").lines()).isNotEmpty().allMatch(line -> line.length() <= 80);
+        }
+        assertThat(helpWithin(20, "simulate", "--help")).startsWith("Usage: ");
+        assertThat(helpWithin(200, "--help")).isEqualTo(Ran.in(folder, "--help").out());
+    }
+
     @Test
     void every_option_is_described() {
         for (CommandLine command : Commands.line().getSubcommands().values()) {
