@@ -93,7 +93,7 @@ public final class ProgressBar implements AutoCloseable {
     /** Prints a permanent line, if progress is shown at all. */
     public synchronized void say(String line) {
         if (console.live() || console.lines()) {
-            print((shown > 0 ? ERASE_LINE : "") + Screen.printable(line) + "\n");
+            print((shown > 0 ? ERASE_LINE : "") + Screen.ofErrors(console).laidOut(line) + "\n");
             shown = 0;
         }
     }

@@ -43,6 +43,11 @@ public record Screen(boolean isColoured, int columns) {
         return new Screen(console.coloured(), console.columns());
     }
 
+    /** That of the console's stderr, which has a width only if both streams are terminals. */
+    static Screen ofErrors(Console console) {
+        return new Screen(false, console.live() ? console.columns() : 0);
+    }
+
     /** Prints a text result on stdout. */
     public static void print(Console console, String text) {
         console.out().print(of(console).laidOut(text));
@@ -51,7 +56,7 @@ public record Screen(boolean isColoured, int columns) {
 
     /** Prints a message on stderr, as one line unless both streams are terminals. */
     public static void printError(Console console, String message) {
-        console.err().println(new Screen(false, console.live() ? console.columns() : 0).laidOut(message));
+        console.err().println(ofErrors(console).laidOut(message));
     }
 
     /** The text with its control characters written as in Java. Names, values and exceptions of a protocol may have some. */

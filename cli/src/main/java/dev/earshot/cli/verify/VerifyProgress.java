@@ -35,6 +35,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final Decided decided;
     private final Optional<SummaryPrinter> printer;
     private final boolean isReportPrinted;
+    private final int tableWidth;
     /** What the search for invariants works on, or the long search for runs after it, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
 
@@ -76,6 +77,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         this.decided = decided;
         this.printer = printer;
         this.isReportPrinted = isReportPrinted;
+        this.tableWidth = console.tableWidth();
     }
 
     /**
@@ -151,7 +153,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private String ofOpenGoal(String state, String open, Optional<Trace> step, String advice) {
         return "so far   " + protocol.name() + ": " + state + "; the open goal is \"" + open + "\"\n"
                 + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunStory.of(it)
-                                + RunTable.of(it))
+                                + RunTable.of(it, tableWidth))
                         .orElse("")
                 + "  " + advice;
     }

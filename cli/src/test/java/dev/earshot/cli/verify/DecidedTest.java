@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
@@ -20,6 +22,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -155,6 +158,30 @@ class DecidedTest {
                         so far   OneThirdRule: inference has failed; the open goal is "Vote keeps: claimed"
                           state one
                         """);
+    }
+
+    @Test
+    void the_open_goal_fits_the_terminal() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(Path.of(""), caches, err, err, true, true, false, 50, () -> 0, new Folders());
+        Protocol<OneThirdRule<Integer>> protocol = Protocol.of(OneThirdRule::new, DecidedTest::twoFalseClaims);
+        Schedule schedule = new Schedule(
+                OneThirdRule.class.getName(),
+                Map.of(),
+                List.of(7, 7, 7, 7),
+                List.of(),
+                List.of(),
+                List.of(HeardOfSets.complete(4)));
+
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
+            progress.stillOpen(
+                    "Vote keeps: claimed", Optional.of(Trace.execute(protocol, schedule, "claimed")), "state one");
+        }
+
+        assertThat(bytes.toString(UTF_8)).contains("1 Vote");
+        assertThat(bytes.toString(UTF_8).lines()).allMatch(line -> line.length() <= 50);
     }
 
     @Test
