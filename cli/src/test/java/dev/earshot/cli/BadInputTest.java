@@ -258,6 +258,19 @@ class BadInputTest {
                 "nosplit");
     }
 
+    @Tag("medium")
+    @Test
+    void a_mistyped_class_of_the_user() throws IOException {
+        Tutorial.compiled(folder, "MajorityVote");
+
+        assertThat(Ran.in(folder, "verify", "MajorityVot", "--classpath", "classes")
+                        .err())
+                .startsWith("error: unknown protocol 'MajorityVot'; did you mean MajorityVote? ");
+        assertThat(Ran.in(folder, "verify", "tutorial.MajorityVot", "--classpath", "classes")
+                        .err())
+                .startsWith("error: unknown protocol 'tutorial.MajorityVot'; did you mean tutorial.MajorityVote? ");
+    }
+
     @Test
     void a_protocol_that_is_unknown() {
         refused(

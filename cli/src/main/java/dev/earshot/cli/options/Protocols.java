@@ -14,6 +14,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.order.HashOrderCheck;
 import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -67,12 +68,21 @@ public final class Protocols {
                 .orElseThrow(() -> new InputException("unknown protocol '" + name + "'"
                         + Nearest.question(
                                 name,
-                                Catalog.names(),
+                                candidates(name, path),
                                 path.toString().isEmpty()
                                         ? "see " + earshot()
                                                 + " list, or name a class of your own and add it to --classpath"
                                         : "there is no such class on --classpath " + path
                                                 + " either; give its full name, as in dev.you.Algorithm")));
+    }
+
+    /** The names that a mistyped one may stand for. A variant is named like its original, so the user's come first. */
+    private static Collection<String> candidates(String typed, ClassPath path) {
+        List<String> own = path.protocols().stream()
+                .map(name -> typed.contains(".") ? name : name.substring(name.lastIndexOf('.') + 1))
+                .distinct()
+                .toList();
+        return Nearest.to(typed, own).isEmpty() ? Catalog.names() : own;
     }
 
     private static String earshot() {
