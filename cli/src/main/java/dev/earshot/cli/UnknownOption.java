@@ -39,8 +39,12 @@ final class UnknownOption {
             return Optional.of(
                     command.name() + " proves claims for every n; earshot explore checks all runs for one --n");
         }
+        boolean isExperiment = command.qualifiedName().equals("earshot experiment");
+        if (isExperiment && (word.equals("repetitions") || word.equals("runs"))) {
+            return Optional.of("the number of runs is a key, as in earshot experiment FILE --set repetitions=50");
+        }
         return Key.of(word)
-                .filter(key -> command.qualifiedName().equals("earshot experiment")
+                .filter(key -> isExperiment
                         || (OF_ONE_INSTANCE.contains(command.name())
                                 && !SettingOptions.isOption(key)
                                 && key != Key.PROTOCOL

@@ -403,6 +403,11 @@ class BadInputTest {
                 "--loss",
                 "0.1");
         refused(
+                "unknown option --repetitions; the number of runs is a key, as in earshot experiment FILE --set repetitions=50",
+                "experiment",
+                "--repetitions",
+                "5");
+        refused(
                 "unknown option --delay; it belongs to run, simulate; see earshot verify --help",
                 "verify",
                 "Paxos",
