@@ -76,7 +76,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
     }
 
     /**
-     * As in {@code lowest mean latency: timeout=20ms; worse: 10ms, 80ms; cannot tell: 40ms}. Empty if all settings decide too
+     * As in {@code lowest mean latency: timeout=20ms; worse: 10ms, 80ms; within 5 %: 40ms}. Empty if all settings decide too
      * few instances.
      */
     public Optional<String> sentence() {
@@ -111,7 +111,11 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
 
     private static String words(CostRatio ratio) {
         Verdict verdict = ratio.verdict(TOLERANCE);
-        return verdict == Verdict.AS_GOOD ? "within " + Math.round(100 * TOLERANCE) + " %" : verdict.words();
+        String within = "within " + Math.round(100 * TOLERANCE) + " %";
+        if (verdict == Verdict.CANNOT_TELL) {
+            return verdict.words() + " whether " + within;
+        }
+        return verdict == Verdict.AS_GOOD ? within : verdict.words();
     }
 
     /** The value in which the setting differs from the others. */
