@@ -27,7 +27,7 @@ class LauncherTest {
     private static final String BUILDING =
             "earshot: building, once and after changes to the sources; the first time Maven fetches what it needs\n";
     private static final String ARCHIVING =
-            "earshot: writing a class archive so that later starts are quicker; this takes about 20 s, once\n";
+            "earshot: writing a class archive for quicker starts; this takes 20 s, once\n";
     private static final String NEED_JAVA =
             "Earshot needs a JDK of version 17 or newer; install one and set JAVA_HOME to its folder\n";
 

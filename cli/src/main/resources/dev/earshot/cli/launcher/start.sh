@@ -96,7 +96,7 @@ use_class_archive() {
   writable || { archive=; return 0; }
   # a log would show an installation's first start as a hang; in a clone or a project it is part of a build
   if [ -t 2 ] || [ -n "${installed:-}" ]; then
-    echo 'earshot: writing a class archive so that later starts are quicker; this takes about 20 s, once' >&2 || :
+    echo 'earshot: writing a class archive for quicker starts; this takes 20 s, once' >&2 || :
   fi
   dump_classes "$1" || archive=
 }

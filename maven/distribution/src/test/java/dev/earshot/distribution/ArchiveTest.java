@@ -49,9 +49,8 @@ class ArchiveTest {
         }
 
         assertThat(succeed(home, NAME + "/bin/earshot install 'my programs' && rm -r " + NAME))
-                .startsWith(
-                        "earshot: writing a class archive so that later starts are quicker; this takes about 20 s, once\n"
-                                + "INSTALLED earshot " + VERSION + " as ");
+                .startsWith("earshot: writing a class archive for quicker starts; this takes 20 s, once\n"
+                        + "INSTALLED earshot " + VERSION + " as ");
     }
 
     /** The output of a shell line that exits with 0, with the installation first on PATH. */
