@@ -158,6 +158,18 @@ class SimulateCommandTest {
 
     @Tag("medium")
     @Test
+    void of_a_long_refutation_only_the_last_rounds_are_printed() throws IOException {
+        String classes = Tutorial.compiled(folder, "MajorityVote", "decide\\(x\\)", "if (round() >= 150) decide(-1)");
+
+        Ran ran = Ran.in(folder, "simulate", "tutorial.MajorityVote", "--n", "3", "--classpath", classes);
+
+        assertThat(ran.out())
+                .contains("n=3, 151 rounds", "  the last 100 rounds; replay shows all\n", "  52 Vote", "  151 Vote")
+                .doesNotContain("  51 Vote");
+    }
+
+    @Tag("medium")
+    @Test
     void code_that_is_no_function_of_its_state_is_refuted() throws IOException {
         String classes = Tutorial.compiled(
                 folder, "MajorityVote", "decide\\(x\\)", "decide(x + (int) (System.nanoTime() % 1000))");

@@ -51,9 +51,9 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 : "";
     }
 
-    /** For a person: the claim, what is false of it, and the run as a table within so many columns. */
+    /** For a person: the claim, what is false of it, and the run or its end as a table within so many columns. */
     public String text(int tableWidth) {
-        return told("", "executed", RunTable.of(trace, tableWidth));
+        return told("", "executed", RunTable.abridged(trace, tableWidth));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.earshot.specs.diagram;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ import java.util.stream.IntStream;
 public final class RunTable {
     /** How many columns a table takes at most, unless a terminal has another width. */
     public static final int WIDTH = 120;
+
+    /** The most rounds times processes of an abridged table. */
+    private static final int MOST_BOXES = 300;
 
     private static final String BAR = " | ";
     private static final String THEN = "; ";
@@ -76,6 +80,18 @@ public final class RunTable {
     public static String of(Trace trace, int width) {
         RunView run = RunView.of(trace);
         return of(run, StepRange.all(run), EarliestViolation.of(trace), width);
+    }
+
+    /** The same, but of a long run or a large group only the last rounds, after a line that says so. */
+    public static String abridged(Trace trace, int width) {
+        RunView run = RunView.of(trace);
+        int first = Math.max(0, run.last() - Math.max(2, MOST_BOXES / run.n()));
+        if (first == 0) {
+            return of(run, StepRange.all(run), EarliestViolation.of(trace), width);
+        }
+        StepRange end = new StepRange(first + 1, run.last(), PidSet.all(run.n()));
+        return "  the last " + (run.last() - first) + " rounds; replay shows all\n"
+                + of(run, end, EarliestViolation.of(trace), width);
     }
 
     /** A part of a run. */
