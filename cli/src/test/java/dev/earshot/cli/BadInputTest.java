@@ -269,6 +269,11 @@ class BadInputTest {
         assertThat(Ran.in(folder, "verify", "tutorial.MajorityVot", "--classpath", "classes")
                         .err())
                 .startsWith("error: unknown protocol 'tutorial.MajorityVot'; did you mean tutorial.MajorityVote? ");
+
+        Tutorial.compiled(folder, "LeaderVote");
+        assertThat(Ran.in(folder, "verify", "LeaderLose", "--classpath", "classes")
+                        .err())
+                .contains("did you mean LeaderLease or LeaderVote? ");
     }
 
     @Test

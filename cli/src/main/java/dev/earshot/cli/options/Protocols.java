@@ -9,12 +9,12 @@ import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.UnreferencedSpecFinder;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.order.HashOrderCheck;
 import dev.earshot.verifier.launch.LauncherScript;
 import dev.earshot.verifier.launch.ShellWords;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The algorithms that can be named. */
 public final class Protocols {
@@ -76,13 +77,11 @@ public final class Protocols {
                                                 + " either; give its full name, as in dev.you.Algorithm")));
     }
 
-    /** The names that a mistyped one may stand for. A variant is named like its original, so the user's come first. */
-    private static Collection<String> candidates(String typed, ClassPath path) {
-        List<String> own = path.protocols().stream()
-                .map(name -> typed.contains(".") ? name : name.substring(name.lastIndexOf('.') + 1))
-                .distinct()
-                .toList();
-        return Nearest.to(typed, own).isEmpty() ? Catalog.names() : own;
+    /** The names that a mistyped one may stand for: those of the catalogue, and the user's in the form that was typed. */
+    private static List<String> candidates(String typed, ClassPath path) {
+        Stream<String> own =
+                path.protocols().stream().map(name -> typed.contains(".") ? name : ProtocolScanner.simpleName(name));
+        return Stream.concat(own, Catalog.names().stream()).distinct().toList();
     }
 
     private static String earshot() {

@@ -79,8 +79,12 @@ public final class ProtocolScanner {
 
     /** Whether a binary name ends in this simple name, in upper or lower case. */
     public static boolean hasSimpleName(String name, String simpleName) {
-        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1)
-                .equalsIgnoreCase(simpleName);
+        return simpleName(name).equalsIgnoreCase(simpleName);
+    }
+
+    /** A binary name without its package and its enclosing classes. */
+    public static String simpleName(String name) {
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
     }
 
     private static Optional<Found> classify(String name, ClassLoader loader) {
