@@ -21,15 +21,21 @@ final class StatementLines {
     /** The lines by the index of the instruction; 0 where the class file has none. */
     static int[] of(InsnList code) {
         int[] lines = new int[code.size()];
+        int stated = 0;
         int line = 0;
         for (int i = 0; i < lines.length; i++) {
             AbstractInsnNode instruction = code.get(i);
             if (instruction instanceof LineNumberNode number) {
-                line = number.line;
+                stated = number.line;
+                line = stated;
             } else if (joinsBranchesOfExpression(instruction)) {
                 line = lines[firstBranchBefore(code, i - 1)];
             }
             lines[i] = line;
+            if (instruction instanceof JumpInsnNode) {
+                // the expression was a condition, and another statement may follow on its last line
+                line = stated;
+            }
         }
         return lines;
     }
