@@ -475,6 +475,20 @@ class LauncherTest {
     }
 
     @Test
+    void an_agent_or_a_recording_gets_no_class_archive() throws Exception {
+        launch("list");
+        script(folder.resolve("jdk/bin/java"), "echo \"$@\"");
+        Files.setLastModifiedTime(folder.resolve("jdk/bin/java"), FileTime.from(Instant.EPOCH));
+
+        assertThat(launch("list").text()).contains("SharedArchiveFile");
+        for (String option : List.of("-javaagent:coverage.jar", "-XX:StartFlightRecording=filename=a.jfr")) {
+            assertThat(launch(Map.of("JAVA_TOOL_OPTIONS", option), "list").text())
+                    .contains("-jar ")
+                    .doesNotContain("SharedArchiveFile");
+        }
+    }
+
+    @Test
     void the_usual_start_starts_one_jvm() throws Exception {
         launch("list");
 

@@ -57,7 +57,7 @@ choose_options() {
 # A default is left out where the user has chosen: Java refuses two collectors, and lets its command line win over
 # its own variables.
 yield_to_user() {
-  customised='' debugged=''
+  customised='' debugged='' instrumented=''
   # options are split at blanks, and -Xlog:gc* names no files
   set -f
   given="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${EARSHOT_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}"
@@ -77,6 +77,7 @@ yield_to_user() {
       # a file of options may hold any of these
       @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector='' young='' compiler='' pages='' ;;
       -agentlib:jdwp* | -Xrunjdwp*) debugged=yes ;;
+      -javaagent:* | -agentlib:* | -agentpath:* | -XX:StartFlightRecording*) instrumented=yes ;;
     esac
   done
 }
@@ -86,6 +87,8 @@ yield_to_user() {
 use_class_archive() {
   # a member of a log would keep all of the archive in memory, for the sake of one start
   case "${command:-} ${subcommand:-}" in 'log serve' | 'log local') return 0 ;; esac
+  # JDK 17 can crash when it shows an archived class of method handles to an agent or to Flight Recorder
+  [ -z "$instrumented" ] || return 0
   # an archive fits one JVM, and holds the paths of the jars
   name=$(printf '%s\n' "$real" "$1" | cksum)
   name=${name%% *}-$major.jsa
