@@ -102,6 +102,13 @@ class SimulationTest {
                 .isNotIn(transcript(2));
     }
 
+    /** Two members are barred from an instance, and count it as lost. The third then decides it on their old votes. */
+    @Test
+    void a_result_that_comes_after_its_instance_was_counted_as_lost_outlasts_a_restart() {
+        assertThat(transcript(844)).anyMatch(line -> line.contains("p0 replies for instance 1: learned"));
+        run(LongStream.of(844), new Coverage());
+    }
+
     @Test
     @Tag("heavy")
     void five_thousand_more_seeds_pass() {

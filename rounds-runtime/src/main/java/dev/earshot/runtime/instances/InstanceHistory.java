@@ -100,6 +100,15 @@ public final class InstanceHistory {
         return known.contains(instance, instance);
     }
 
+    /**
+     * Whether the member, which has no result of the instance, learns one that a peer has. The peers may decide a barred
+     * instance after it was counted as lost, and a proposal is answered with that result.
+     */
+    boolean wants(long instance) {
+        return !isKnown(instance)
+                || (barred.contains(instance, instance) && lowestToLearn(Set.of(instance)) <= instance);
+    }
+
     /** Whether a peer may still be able to tell the result of a barred instance. */
     public boolean isLearning() {
         return learning;
