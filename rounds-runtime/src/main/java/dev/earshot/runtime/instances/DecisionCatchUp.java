@@ -299,7 +299,7 @@ public final class DecisionCatchUp {
             answers.values().forEach(answer -> history.doubted.addAll(missing.and(answer.forgotten())));
         }
         if (answers.size() == peers.size()) {
-            history.known.addAll(history.doubted);
+            history.giveUpDoubted();
         }
         if (needsMajority ? 2 * answers.size() >= peers.size() : answers.size() == peers.size()) {
             InstanceSet open = history.missing().without(unused);

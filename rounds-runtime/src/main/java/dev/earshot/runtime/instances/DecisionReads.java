@@ -24,7 +24,7 @@ public final class DecisionReads {
     }
 
     /**
-     * Reads an instance. If it has never started here, a peer's result is also learned, unless it would be evicted at once.
+     * Reads an instance. If it has never started here, a peer's result is also learned.
      *
      * @param reader gets one state, at once or in a later turn: a result that is durable at some member; else that the
      *     instance is gone, if it is at any member; else the state here
@@ -46,7 +46,7 @@ public final class DecisionReads {
         for (var answer : found.byPeer().entrySet()) {
             Object result = answer.getValue().result();
             if (result != null) {
-                if (own.kind() != Kind.RUNNING && histories.of(name.group()).wants(name.instance())) {
+                if (histories.of(name.group()).wants(name.instance())) {
                     port.learn(answer.getKey(), name, result);
                 }
                 return answer.getValue();

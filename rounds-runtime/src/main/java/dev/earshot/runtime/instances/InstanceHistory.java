@@ -34,6 +34,9 @@ public final class InstanceHistory {
     /** Lost at the peers that have answered last. */
     InstanceSet doubted = InstanceSet.exact();
 
+    /** The barred instances that are known only because they were lost at all peers. */
+    private InstanceSet givenUp = InstanceSet.exact();
+
     /** Undecided here, and long since left by a peer. */
     InstanceSet stalled = InstanceSet.exact();
 
@@ -57,8 +60,17 @@ public final class InstanceHistory {
                 .runs();
     }
 
+    /** All peers have answered, so nobody is asked for the doubted instances again. */
+    void giveUpDoubted() {
+        givenUp.addAll(doubted.and(barred).without(known));
+        known.addAll(doubted);
+    }
+
     void started(long first, long last) {
         known.add(first, last);
+        if (givenUp.contains(first, first)) {
+            givenUp = givenUp.without(InstanceSet.exact(first, last));
+        }
         // in a group that asks, each question bounds them earlier
         if (known.runs() > 2 * MOST_RUNS + retained) {
             known.coarsen(MOST_RUNS + retained);
@@ -105,8 +117,7 @@ public final class InstanceHistory {
      * instance after it was counted as lost, and a proposal is answered with that result.
      */
     boolean wants(long instance) {
-        return !isKnown(instance)
-                || (barred.contains(instance, instance) && lowestToLearn(Set.of(instance)) <= instance);
+        return !isKnown(instance) || givenUp.contains(instance, instance);
     }
 
     /** Whether a peer may still be able to tell the result of a barred instance. */
