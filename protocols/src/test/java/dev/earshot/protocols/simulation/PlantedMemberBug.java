@@ -58,7 +58,7 @@ enum PlantedMemberBug {
     WORD_OF_A_LIAR_IS_LEARNED(
             "node/Groups", "<init>", callGives("isAltered", false), Check.TELLING, Story.REPLACED_DISKS),
     READ_LEARNS_A_RUNNING_INSTANCE(
-            "instances/DecisionReads", "conclude", callGives("isKnown", false), Check.INVARIANT, Fault.LOSS),
+            "instances/DecisionReads", "conclude", callGives("wants", true), Check.INVARIANT, Fault.LOSS),
 
     // a journal that went back
     ANY_JOURNAL_IS_CONFIRMED(
