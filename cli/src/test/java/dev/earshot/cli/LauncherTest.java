@@ -481,7 +481,8 @@ class LauncherTest {
         Files.setLastModifiedTime(folder.resolve("jdk/bin/java"), FileTime.from(Instant.EPOCH));
 
         assertThat(launch("list").text()).contains("SharedArchiveFile");
-        for (String option : List.of("-javaagent:coverage.jar", "-XX:StartFlightRecording=filename=a.jfr")) {
+        for (String option :
+                List.of("-javaagent:coverage.jar", "-XX:StartFlightRecording=filename=a.jfr", "-XX:VMOptionsFile=a")) {
             assertThat(launch(Map.of("JAVA_TOOL_OPTIONS", option), "list").text())
                     .contains("-jar ")
                     .doesNotContain("SharedArchiveFile");

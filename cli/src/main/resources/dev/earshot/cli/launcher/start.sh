@@ -74,10 +74,10 @@ yield_to_user() {
       -XX:*Tiered* | -XX:CompilationMode=*) compiler= ;;
       -XX:*Inline*) inlining= ;;
       -XX:*Pages*) pages= ;;
-      # a file of options may hold any of these
-      @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector='' young='' compiler='' pages='' ;;
       -agentlib:jdwp* | -Xrunjdwp*) debugged=yes ;;
       -javaagent:* | -agentlib:* | -agentpath:* | -XX:StartFlightRecording*) instrumented=yes ;;
+      # a file of options may hold any of these
+      @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector='' young='' compiler='' pages='' instrumented=yes ;;
     esac
   done
 }
