@@ -113,6 +113,7 @@ final class Idioms extends IdiomsAbove {
                 y = in.smallestMostOften();
                 box = in.any();
                 option = Optional.of(in.maxBy(m -> m));
+                shape = new Square(in.max(m -> -m) - in.min(m -> -m), in.smallestMostOften(m -> -m));
             }
             if (in.has(friend) && in.exists(m -> m > 1)) {
                 truth = in.from(friend) > 1;
