@@ -37,6 +37,8 @@ open module dev.earshot.verifier {
     exports dev.earshot.verifier.smt.script;
     exports dev.earshot.verifier.store;
     exports dev.earshot.verifier.transition;
+    exports dev.earshot.verifier.attempts to
+            dev.earshot.cli;
     exports dev.earshot.verifier.bytecode.constructors to
             dev.earshot.cli;
     exports dev.earshot.verifier.bytecode.order to

@@ -3,8 +3,10 @@ package dev.earshot.verifier;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.attempts.Attempt;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -145,6 +147,17 @@ public interface Progress {
      */
     @Internal
     default void reportedSoFar(Report report) {}
+
+    /**
+     * Who is told each attempt of a verification, from any thread. It is asked once, as the verification begins.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("exports")
+    default Optional<Consumer<Attempt>> attempts() {
+        return Optional.empty();
+    }
 
     /** Tells nobody. */
     static Progress none() {

@@ -3,6 +3,7 @@ package dev.earshot.verifier;
 import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.session.VerificationScheduler;
@@ -174,8 +175,10 @@ public final class Verifier {
     }
 
     private <R> R scheduled(Function<VerificationScheduler, R> work) {
-        VerificationScheduler scheduler =
-                new VerificationScheduler(setup.options().threads(), setup.progress()::at);
+        VerificationScheduler scheduler = new VerificationScheduler(
+                setup.options().threads(),
+                setup.progress()::at,
+                new AttemptTrace(setup.progress().attempts()));
         running.add(scheduler);
         try (scheduler) {
             if (isCancelled) {

@@ -86,6 +86,14 @@ class ArchitectureTest {
             .resideInAnyPackage("dev.earshot.verifier.graph", "java..", "org.jspecify..");
 
     @ArchTest
+    static final ArchRule the_trace_of_attempts_knows_nothing_of_the_verifier = classes()
+            .that()
+            .resideInAPackage("dev.earshot.verifier.attempts")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage("dev.earshot.verifier.attempts", "dev.earshot.specs.api", "java..", "org.jspecify..");
+
+    @ArchTest
     static final ArchRule the_reduction_knows_only_the_logic = noClasses()
             .that()
             .resideInAPackage("dev.earshot.verifier.reduction..")
@@ -107,6 +115,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.smt..",
+                    "dev.earshot.verifier.attempts",
                     "dev.earshot.verifier.reduction.encoding",
                     "dev.earshot.verifier.reduction.instances",
                     "dev.earshot.verifier.reduction.schemes",

@@ -1,5 +1,6 @@
 package dev.earshot.cli.verify;
 
+import dev.earshot.cli.attempts.AttemptFile;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
@@ -162,6 +163,14 @@ public final class VerifyCommand implements Command {
                             + " their axioms. Everything is proved anew.")
     String second;
 
+    @Option(
+            names = "--attempts",
+            paramLabel = "FILE",
+            description =
+                    "Write each attempt of a strategy, a search or a conjecture to this file as it ends, with its result"
+                            + " and effort, as tab-separated values. Add --no-cache to see them all.")
+    Path attempts;
+
     @Option(names = "--annotations", description = "Also print failures as GitHub annotations.")
     boolean annotations;
 
@@ -169,6 +178,9 @@ public final class VerifyCommand implements Command {
     Help help;
 
     private Optional<ProofStore> given = Optional.empty();
+
+    /** The open file of {@code --attempts}. */
+    private Optional<AttemptFile> traced = Optional.empty();
 
     /** Takes results from this store, which outlives the command, instead of reading them from files again. */
     public void use(ProofStore store) {
@@ -201,6 +213,13 @@ public final class VerifyCommand implements Command {
         if (folder != null) {
             removeEarlierReport(console);
         }
+        try (AttemptFile file = attempts == null ? null : AttemptFile.create(console, attempts)) {
+            traced = Optional.ofNullable(file);
+            return verifyAndPrint(console, protocols);
+        }
+    }
+
+    private Exit verifyAndPrint(Console console, List<Protocol<?>> protocols) throws InterruptedException {
         Optional<VerifyOutputCache> unchanged = unchanged(console, protocols);
         Optional<String> known = unchanged.flatMap(VerifyOutputCache::output);
         if (known.isPresent()) {
@@ -239,7 +258,7 @@ public final class VerifyCommand implements Command {
     private Optional<VerifyOutputCache> unchanged(Console console, List<Protocol<?>> protocols) {
         List<Path> places = new ArrayList<>(classPath.places(console));
         boolean printsMore = format != Format.TEXT || folder != null || obligations || verbose || annotations;
-        boolean doesMore = noCache || quick || seeds != null || second != null || lemmas.saves;
+        boolean doesMore = noCache || quick || seeds != null || second != null || lemmas.saves || attempts != null;
         if (printsMore
                 || doesMore
                 || places.isEmpty()
@@ -426,7 +445,8 @@ public final class VerifyCommand implements Command {
             Optional<Consumer<Report>> onInterrupt)
             throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
-        try (VerifyProgress told = new VerifyProgress(console, protocol, decided, atOnce, onInterrupt.isPresent());
+        try (VerifyProgress told =
+                        new VerifyProgress(console, protocol, decided, atOnce, onInterrupt.isPresent(), traced);
                 CommandSolver solver = second == null ? null : new CommandSolver(second)) {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)

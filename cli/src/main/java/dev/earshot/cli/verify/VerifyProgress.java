@@ -1,5 +1,6 @@
 package dev.earshot.cli.verify;
 
+import dev.earshot.cli.attempts.AttemptFile;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.ProgressBar;
@@ -12,6 +13,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.report.RunStory;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -36,6 +39,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final Optional<SummaryPrinter> printer;
     private final boolean isReportPrinted;
     private final int tableWidth;
+    private final Optional<AttemptFile> attempts;
     /** What the search for invariants works on, or the long search for runs after it, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
 
@@ -57,7 +61,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     });
 
     VerifyProgress(Console console, Protocol<?> protocol, Decided decided) {
-        this(console, protocol, decided, Optional.empty(), false);
+        this(console, protocol, decided, Optional.empty(), false, Optional.empty());
     }
 
     /**
@@ -70,13 +74,15 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
             Protocol<?> protocol,
             Decided decided,
             Optional<SummaryPrinter> printer,
-            boolean isReportPrinted) {
+            boolean isReportPrinted,
+            Optional<AttemptFile> attempts) {
         decided.begin(protocol);
         this.protocol = protocol;
         this.progress = new ProgressBar(console, protocol.name(), 1);
         this.decided = decided;
         this.printer = printer;
         this.isReportPrinted = isReportPrinted;
+        this.attempts = attempts;
         this.tableWidth = console.tableWidth();
     }
 
@@ -244,6 +250,11 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     @Override
     public void advised(ClaimReport claim) {
         decided.advised(claim);
+    }
+
+    @Override
+    public Optional<Consumer<Attempt>> attempts() {
+        return attempts.map(file -> file.of(protocol.name()));
     }
 
     @Override

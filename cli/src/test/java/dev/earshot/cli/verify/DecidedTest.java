@@ -211,7 +211,12 @@ class DecidedTest {
         Console console = new Console(Path.of(""), caches, err, err, true, true, true, nanos::get, new Folders());
         try (Decided decided = new Decided(console, null);
                 VerifyProgress progress = new VerifyProgress(
-                        console, Protocol.of(OneThirdRule<Integer>::new), decided, Optional.empty(), isReportPrinted)) {
+                        console,
+                        Protocol.of(OneThirdRule<Integer>::new),
+                        decided,
+                        Optional.empty(),
+                        isReportPrinted,
+                        Optional.empty())) {
             nanos.set(6_000_000_000L);
             progress.reportedFirst(() -> Optional.of(report));
             progress.reportedSoFar(report);

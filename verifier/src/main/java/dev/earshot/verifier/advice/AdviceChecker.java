@@ -1,5 +1,7 @@
 package dev.earshot.verifier.advice;
 
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
@@ -36,12 +38,19 @@ final class AdviceChecker {
     private long left = BUDGET;
 
     /** @param allowed the smallest groups that the constraints allow */
-    AdviceChecker(Settings settings, List<Integer> allowed, BooleanSupplier cancelled) {
+    AdviceChecker(Settings settings, List<Integer> allowed, BooleanSupplier cancelled, AttemptTrace trace) {
         List<Settings.Attempt> attempts = settings.attempts().stream()
                 .map(each -> new Settings.Attempt(each.tier(), limited(each.effort(), PER_PROOF), each.seed()))
                 .toList();
-        this.prover = new Prover(new Settings(
-                attempts, limited(settings.finite(), PER_CHECK), settings.nMin(), settings.nCheck(), settings.nMax()));
+        this.prover = new Prover(
+                new Settings(
+                        attempts,
+                        limited(settings.finite(), PER_CHECK),
+                        settings.nMin(),
+                        settings.nCheck(),
+                        settings.nMax()),
+                units -> {},
+                trace.at(Attempt.Stage.ADVICE));
         this.sizes = allowed.stream()
                 .filter(n -> n <= LARGEST || (n.equals(allowed.get(0)) && n <= SEARCHED))
                 .toList();

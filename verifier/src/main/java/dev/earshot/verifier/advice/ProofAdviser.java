@@ -53,7 +53,7 @@ public final class ProofAdviser {
             Supplier<InvariantSuggestions.ProvedSuggestions> inference) {
         this.session = session;
         this.system = session.model();
-        this.trials = new AdviceChecker(settings, session.groups().allowed(), session::isCancelled);
+        this.trials = new AdviceChecker(settings, session.groups().allowed(), session::isCancelled, session.attempts());
         this.falseObligations = new FalseObligationAdviser(protocol, trials, invalid, inference);
     }
 

@@ -55,6 +55,7 @@ final class EarlyClosingCheck {
 
     /** Bounds what a mailbox counts by what its senders hold. Rounds that compare counts need that, and no invariant. */
     static final ProofStrategy BY_SENDERS = new ProofStrategy(
+            "closing/senders",
             ProofStrategy.Stage.FIRST,
             Tier.SENDERS,
             ProofStrategy.preset(Tier.SENDERS)
@@ -71,6 +72,7 @@ final class EarlyClosingCheck {
 
     /** For what the others leave open, such as a majority of the messages that only a coordinator sends. */
     private static final ProofStrategy LAST = new ProofStrategy(
+            "closing/lean",
             ProofStrategy.Stage.FIRST,
             Tier.LEAN,
             ProofStrategy.preset(Tier.LEAN),

@@ -198,6 +198,6 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     }
 
     private TaskResultCache.Entry<Unbroken> unbroken(String claim) {
-        return context.results.of(Unbroken.class, () -> context.ofRuns(context.read, claim));
+        return context.results.of(Unbroken.class, claim, () -> context.ofRuns(context.read, claim));
     }
 }

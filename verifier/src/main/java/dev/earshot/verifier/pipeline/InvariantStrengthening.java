@@ -5,6 +5,7 @@ import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -101,7 +102,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     /** Searches the invariants that a system lacks which has the known ones, and these decisions. */
     SystemProofs<P> searchedFrom(
             List<InvariantSearch.Invariant> known, RoundSystem system, ObligationDecisions decided) {
-        Prover prover = stated.scheduler.prover(stated.options.proving());
+        Prover prover = stated.scheduler.prover(stated.options.proving(), Attempt.Stage.INFERENCE);
         double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
         long effort = (long) (share * InvariantSearch.EFFORT);
         InferenceProgress progress = new InferenceProgress(

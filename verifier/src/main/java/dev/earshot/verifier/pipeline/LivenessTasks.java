@@ -3,6 +3,7 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.liveness.LivenessCheck;
@@ -65,7 +66,7 @@ final class LivenessTasks {
                     .orElse(() -> check.examine(
                             chain,
                             lastComposed,
-                            context.scheduler.prover(settings),
+                            context.scheduler.prover(settings, Attempt.Stage.LIVENESS),
                             hasInferredGoals ? real.withInferredGoals() : real));
             return check.described(chain, findings, className);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {

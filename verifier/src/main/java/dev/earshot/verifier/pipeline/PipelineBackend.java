@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.tracing.AssignmentLocator;
 import dev.earshot.verifier.crosscheck.CheckResults;
@@ -38,10 +39,24 @@ public final class PipelineBackend implements VerificationBackend {
             VerificationBackend.Setup setup,
             VerificationScheduler scheduler) {
         try {
-            return new VerificationPipeline<>(protocol, claims, setup, scheduler).run();
+            Report report = new VerificationPipeline<>(protocol, claims, setup, scheduler).run();
+            traceTotal(report, scheduler);
+            return report;
         } finally {
             TranslationCache.withdraw(protocol);
         }
+    }
+
+    private static void traceTotal(Report report, VerificationScheduler scheduler) {
+        Attempt.Result result = switch (report.exitCode()) {
+            case 0 -> Attempt.Result.PROVED;
+            case 1 -> Attempt.Result.REFUTED;
+            default -> Attempt.Result.UNKNOWN;
+        };
+        scheduler
+                .attempts()
+                .at(Attempt.Stage.VERIFICATION)
+                .add(Attempt.Kind.TOTAL, "", "", result, scheduler.meter().spent());
     }
 
     @Override

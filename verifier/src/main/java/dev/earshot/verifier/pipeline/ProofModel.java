@@ -3,6 +3,7 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.composition.ComposedSystem;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
@@ -59,7 +60,8 @@ record ProofModel<P extends RoundProcess<?, ?>>(
         Settings proving = subject.options().proving();
         Chosen chosen = subject.results()
                 .of(Chosen.class, () -> List.of(guessed.system(), guessed.guesses(), proving))
-                .orElse(() -> new Chosen(guessed.chosen(subject.scheduler().prover(proving))));
+                .orElse(() -> new Chosen(
+                        guessed.chosen(subject.scheduler().prover(proving, Attempt.Stage.AUXILIARY_INVARIANTS))));
         return guessed.with(chosen.invariants());
     }
 

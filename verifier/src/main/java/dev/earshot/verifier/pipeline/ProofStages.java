@@ -3,6 +3,7 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ObligationContext;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The order in which a verification looks for proofs and for runs against the claims. {@link #run} has that order.
@@ -59,8 +61,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
      */
     ProofAttempt<P> run(Consumer<ProofAttempt<P>> interim) {
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
-        ProofAttempt<P> attempt =
-                proveFromSavedLemmas(exploration).orElseGet(() -> proveFromStatedInvariants(exploration));
+        ProofAttempt<P> attempt = during(Attempt.Stage.LEMMAS, () -> proveFromSavedLemmas(exploration))
+                .orElseGet(() -> proveFromStatedInvariants(exploration));
         List<Consumer<ProofAttempt<P>>> whileOpen = List.of(
                 this::inferInvariants, this::adviseEarly, it -> reportEarly(it, interim), this::searchLongerRuns);
         for (Consumer<ProofAttempt<P>> stage : whileOpen) {
@@ -73,6 +75,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             refutation.show(attempt.runs().broken());
         }
         return attempt;
+    }
+
+    private <R> R during(Attempt.Stage stage, Supplier<R> work) {
+        return context.scheduler.attempts().during(stage, work);
     }
 
     /** Tries the lemmas of the lemma file. An edit that keeps them true ends here. */
@@ -154,12 +160,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (!attempt.runs().isUndecided() || !isForInference(attempt)) {
             return;
         }
-        attempt.use(new InvariantStrengthening<>(
-                        context,
-                        attempt.firstProofs().decisions(),
-                        attempt.runs()::refutesAfter,
-                        answer::afterFailedInference)
-                .searched(lemmaFile));
+        InvariantStrengthening<P> strengthening = new InvariantStrengthening<>(
+                context, attempt.firstProofs().decisions(), attempt.runs()::refutesAfter, answer::afterFailedInference);
+        attempt.use(during(Attempt.Stage.LEMMAS, () -> strengthening.searched(lemmaFile)));
         attempt.runs().afterInference();
         if (attempt.proofs().isAllProved()) {
             attempt.exploration().storeIfComplete();
@@ -177,17 +180,22 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         }
         ObligationDecisions decisions = attempt.firstProofs().decisions();
         List<ClaimReport> claims = new VerdictDerivation(context, decisions, Map.of(), Set.of(), false).claims();
-        OpenClaimAdvice advice = new OpenClaimAdvice(claims, context, decisions);
+        OpenClaimAdvice advice = during(Attempt.Stage.ADVICE, () -> earlyAdvice(claims, decisions));
         attempt.keep(advice);
+        if (advice.lacksOnlyInvariants()) {
+            attempt.note(List.of("the claims are true: adding the inferred invariants proves them"));
+            attempt.settle();
+        }
+    }
+
+    private OpenClaimAdvice earlyAdvice(List<ClaimReport> claims, ObligationDecisions decisions) {
+        OpenClaimAdvice advice = new OpenClaimAdvice(claims, context, decisions);
         advice.giveEarly(claims, claim -> {
             if (!context.scheduler.isCancelled()) {
                 context.progress.advised(claim);
             }
         });
-        if (advice.lacksOnlyInvariants()) {
-            attempt.note(List.of("the claims are true: adding the inferred invariants proves them"));
-            attempt.settle();
-        }
+        return advice;
     }
 
     /** After an inference that has failed, the report does not wait for the long searches, which seldom change it. */

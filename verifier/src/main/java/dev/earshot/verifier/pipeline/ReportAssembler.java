@@ -13,6 +13,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
 import dev.earshot.verifier.crosscheck.CheckResults;
@@ -75,7 +76,12 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 .map(refusal ->
                         new Report.Refusal(ApiTypeFactory.place(className, refusal.where()), refusal.toString()))
                 .toList();
-        RefusedCodeSearch searched = RefusedCodeSearch.of(protocol, asked, setup.options(), scheduler::isCancelled);
+        RefusedCodeSearch searched = RefusedCodeSearch.of(
+                protocol,
+                asked,
+                setup.options(),
+                scheduler::isCancelled,
+                scheduler.attempts().at(Attempt.Stage.RUNS));
         return new Report(
                 protocol.name(),
                 className,

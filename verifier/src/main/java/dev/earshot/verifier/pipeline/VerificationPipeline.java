@@ -5,6 +5,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.crosscheck.CheckResults;
@@ -69,7 +70,8 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
 
     /** The store as one verification sees it: nothing is stored once a task may have been cut short. */
     static TaskResultCache results(VerificationBackend.Setup setup, VerificationScheduler scheduler) {
-        return new TaskResultCache(setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0);
+        return new TaskResultCache(
+                setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0, scheduler.attempts());
     }
 
     /**
@@ -98,6 +100,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 stages.firstAnswer().schedule();
             }
             ProofAttempt<P> attempt = stages.run(soFar -> tellInterim(model, soFar, checks, output));
+            attempt.proofs().context().lemmas.traceUse(scheduler.attempts(), model.system());
             return report(model, attempt, checks, output, List.of());
         } catch (AssertionError error) {
             throw checks.causeOf(error);
@@ -112,10 +115,18 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             List<OutputReading> output,
             List<String> notes) {
         // 4. Derive a provisional verdict on each claim. A part of a sequence gives users no results.
-        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks);
+        ProvisionalVerdicts ofLockstep =
+                scheduler.attempts().during(Attempt.Stage.ADVICE, () -> ProvisionalVerdicts.of(attempt, checks));
         ProvisionalVerdicts provisional = isPart
                 ? ofLockstep
-                : ResultVerdicts.of(attempt.proofs().context(), output.stream().findFirst(), ofLockstep);
+                : scheduler
+                        .attempts()
+                        .during(
+                                Attempt.Stage.TOLD_RESULTS,
+                                () -> ResultVerdicts.of(
+                                        attempt.proofs().context(),
+                                        output.stream().findFirst(),
+                                        ofLockstep));
 
         // 5. Complete the cross-checks, which have begun beside the proofs.
         CheckResults checked = checks.await(toCheck(attempt, provisional));
@@ -163,7 +174,11 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 setup.second(),
                 setup.inference(),
                 setup.lemmas());
-        return new VerificationPipeline<>(part, Set.of(), silent, scheduler, true, certificates).run();
+        return scheduler
+                .attempts()
+                .inPart(
+                        part.name(),
+                        new VerificationPipeline<>(part, Set.of(), silent, scheduler, true, certificates)::run);
     }
 
     private ProofsToCheck toCheck(ProofAttempt<P> attempt, ProvisionalVerdicts provisional) {

@@ -54,7 +54,9 @@ final class WitnessSearches<P extends RoundProcess<?, ?>> {
                 "runs: " + claim,
                 () -> StoredRun.of(
                         context.results.of(
-                                StoredRun.class, () -> List.of(context.ofRuns(context.system, claim), isThorough)),
+                                StoredRun.class,
+                                claim,
+                                () -> List.of(context.ofRuns(context.system, claim), isThorough)),
                         context.instances.loader()::load,
                         () -> search.apply(context.searches(
                                 ObligationContext.only(context.system, claim), () -> false, (name, run) -> {}))));

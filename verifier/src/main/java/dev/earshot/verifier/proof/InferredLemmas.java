@@ -1,6 +1,9 @@
 package dev.earshot.verifier.proof;
 
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,17 +41,21 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
     private static final CodePlace PLACE = new CodePlace("inferred", 0);
 
     /** An invariant, by the rounds at whose start it holds. */
-    public record Invariant(String name, boolean isSinceStart, Map<Integer, StoredTerm> at) {}
+    public record Invariant(
+            String name, boolean isSinceStart, Map<Integer, StoredTerm> at, List<ConjectureFamily> families) {}
 
     /** What holds after a good round besides what its author states. */
-    public record Step(int termination, int link, Map<Integer, StoredTerm> at) {}
+    public record Step(int termination, int link, Map<Integer, StoredTerm> at, List<ConjectureFamily> families) {}
 
     /** What the search adds to the system. */
     public static InferredLemmas of(
             List<InvariantSearch.Invariant> found, List<InvariantSearch.GoodRoundLemma> ends, RoundSystem system) {
         List<Invariant> invariants = found.stream()
-                .map(InvariantSearch.Invariant::claim)
-                .map(it -> new Invariant(it.name(), it.kind() == StatedClaim.Kind.INVARIANT_SINCE_START, stored(it)))
+                .map(it -> new Invariant(
+                        it.claim().name(),
+                        it.claim().kind() == StatedClaim.Kind.INVARIANT_SINCE_START,
+                        stored(it.claim()),
+                        it.families()))
                 .toList();
         List<Step> steps = new ArrayList<>();
         for (int t = 0; t < system.terminations().size(); t++) {
@@ -57,7 +65,7 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
                         && step.link() < chain.links().size() - 1) {
                     int round =
                             chain.links().get(step.link()).reached().at().get(0).round();
-                    steps.add(new Step(t, step.link(), Map.of(round, StoredTerm.of(step.formula()))));
+                    steps.add(new Step(t, step.link(), Map.of(round, StoredTerm.of(step.formula())), step.families()));
                 }
             }
         }
@@ -84,6 +92,17 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
         Map<Integer, StoredTerm> at = new TreeMap<>();
         claim.at().forEach(each -> at.put(each.round(), StoredTerm.of(each.formula())));
         return at;
+    }
+
+    /** Traces that the final proofs use these lemmas, with a line for each family of each. */
+    public void traceUse(AttemptTrace attempts, RoundSystem system) {
+        BiConsumer<String, List<ConjectureFamily>> used =
+                (lemma, families) -> families.forEach(family -> attempts.at(Attempt.Stage.LEMMAS)
+                        .add(Attempt.Kind.CONJECTURE, Attempt.word(family), lemma, Attempt.Result.USED, 0));
+        invariants.forEach(it -> used.accept(it.name(), it.families()));
+        steps.forEach(it -> used.accept(
+                system.terminations().get(it.termination()).name() + ", after good round " + (it.link() + 1),
+                it.families()));
     }
 
     /** The invariants alone. */

@@ -9,6 +9,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sampler;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
@@ -57,6 +58,14 @@ public final class LemmaSampling {
                 // no run can be made up, or a term has no value here; the proof does not rest on runs
             }
         }
+        context.scheduler
+                .attempts()
+                .add(
+                        Attempt.Kind.SEARCH,
+                        "lemmas/sampling",
+                        String.join("; ", broken),
+                        broken.isEmpty() ? Attempt.Result.NONE : Attempt.Result.FOUND,
+                        0);
         return broken;
     }
 

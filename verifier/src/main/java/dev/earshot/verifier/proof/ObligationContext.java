@@ -9,6 +9,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.independence.TranslationCache;
@@ -207,7 +208,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 of,
                 session.groups(),
                 options,
-                scheduler.prover(ApiTypeFactory.searching(options)),
+                scheduler.prover(ApiTypeFactory.searching(options), Attempt.Stage.RUNS),
                 () -> scheduler.isCancelled() || needless.getAsBoolean(),
                 told);
     }

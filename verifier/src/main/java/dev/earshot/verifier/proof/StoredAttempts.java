@@ -67,6 +67,7 @@ final class StoredAttempts {
                 .filter(it -> it.refuted().isEmpty())
                 .map(any -> results.of(
                         Unproved.class,
+                        asked.name(),
                         () -> List.of(
                                 asked.alternatives(),
                                 session.composed().sequent(form.single()),

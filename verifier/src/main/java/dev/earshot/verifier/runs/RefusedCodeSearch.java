@@ -9,6 +9,8 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.counterexample.SampledRuns;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -42,7 +45,11 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
 
     /** Searches for violations of these claims, or of all if none is named. */
     public static RefusedCodeSearch of(
-            Protocol<?> protocol, Set<String> named, Options options, BooleanSupplier cancelled) {
+            Protocol<?> protocol,
+            Set<String> named,
+            Options options,
+            BooleanSupplier cancelled,
+            AttemptTrace attempts) {
         ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
         account.select(named);
         Set<String> claims = new HashSet<>(Set.of(Obligations.DEFINEDNESS));
@@ -51,10 +58,21 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
                 .forEach(claim -> claims.add(claim.name()));
         try {
             SampledRuns.Result sampled = SampledRuns.search(protocol, claims, SampledRuns.Stage.ONLY, cancelled);
+            attempts.add(
+                    Attempt.Kind.SEARCH,
+                    "refused/sampling",
+                    String.join(
+                            "; ",
+                            new TreeSet<>(
+                                    sampled.runs().isEmpty()
+                                            ? claims
+                                            : sampled.runs().keySet())),
+                    sampled.runs().isEmpty() ? Attempt.Result.NONE : Attempt.Result.FOUND,
+                    0);
             RunSearchFindings explored = new RunSearchFindings((claim, run) -> {});
             List<String> searched = new ArrayList<>(List.of(sampled.searched()));
             if (sampled.runs().isEmpty()) {
-                searched.addAll(explore(protocol, claims, STATES * options.states(), explored, cancelled));
+                searched.addAll(explore(protocol, claims, STATES * options.states(), explored, cancelled, attempts));
             }
             Map<String, Trace> runs = sampled.runs().isEmpty() ? explored.broken() : sampled.runs();
             return new RefusedCodeSearch(
@@ -82,7 +100,8 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
             Set<String> claims,
             long states,
             RunSearchFindings findings,
-            BooleanSupplier cancelled) {
+            BooleanSupplier cancelled,
+            AttemptTrace attempts) {
         Set<String> safety = new LinkedHashSet<>();
         protocol.spec().claims().stream()
                 .map(Claim::name)
@@ -101,7 +120,9 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
         List<String> clauses = new ArrayList<>(List.of("n=" + (least < bounds.most() ? least + ".." : "")
                 + bounds.most() + " was explored for up to " + bounds.longest() + " rounds"));
         clauses.addAll(new ExplicitStateSearch<>(instances, Optional.empty(), findings, cancelled)
-                .search(
+                .traced(
+                        attempts,
+                        "refused/explicit",
                         new RunSearchQuery(RunSearchQuery.Goal.BREAK, safety, bounds, RunSearchQuery.Budget.of(states)),
                         (claim, run) -> findings.add(RunSearchFindings.Quality.MINIMAL, claim, run))
                 .limits());

@@ -8,6 +8,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.blocks.BlockBounds.Restriction;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.runs.RunSearchPlanEntry.Stage;
@@ -42,6 +43,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
 
     private final Protocol<P> protocol;
     private final BooleanSupplier cancelled;
+    private final AttemptTrace attempts;
     private final RunSearchFindings findings;
     private final OpenClaims doubts;
     private final RunSearchQueries queries;
@@ -66,6 +68,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
             BiConsumer<String, Trace> told) {
         this.protocol = protocol;
         this.cancelled = cancelled;
+        this.attempts = searcher.attempts().cancelledBy(cancelled);
         this.findings = new RunSearchFindings(told);
         this.doubts = new OpenClaims(system, findings);
         this.queries = new RunSearchQueries(system, options, groups.least(), findings, doubts);
@@ -233,7 +236,11 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
                 row.queries()
                         .accept(
                                 queries,
-                                query -> engine.search(query, (claim, run) -> findings.add(row.quality(), claim, run)));
+                                query -> engine.traced(
+                                        attempts,
+                                        row.name(),
+                                        query,
+                                        (claim, run) -> findings.add(row.quality(), claim, run)));
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.smt.Settings;
@@ -33,7 +34,10 @@ public final class BranchReachabilityNotes {
             Session session, Settings settings, TaskResultCache results, VerificationScheduler scheduler) {
         this.rounds = session.model().rounds();
         this.branches = new Branches(
-                scheduler.prover(Branches.limited(settings)), session.model(), session.groups(), settings.nMax());
+                scheduler.prover(Branches.limited(settings), Attempt.Stage.ADVICE),
+                session.model(),
+                session.groups(),
+                settings.nMax());
         for (RoundRelation round : rounds) {
             found.add(scheduler.later(
                     "branches of " + round.name(),

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -98,6 +99,17 @@ public final class Session {
     @Internal
     public Session about(RoundSystem other, Prover by) {
         return new Session(other, by, groups, memory);
+    }
+
+    /**
+     * The trace to which its prover adds.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("exports")
+    public AttemptTrace attempts() {
+        return prover.attempts();
     }
 
     /**

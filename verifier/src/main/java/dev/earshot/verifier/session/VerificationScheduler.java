@@ -1,6 +1,8 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 public final class VerificationScheduler implements AutoCloseable {
     private final Workers workers;
     private final Workers.Told told;
+    private final AttemptTrace attempts;
     private final List<Prover> provers = new ArrayList<>();
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private final EffortMeter meter = new EffortMeter();
@@ -33,6 +36,13 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** Creates this many threads. */
     public VerificationScheduler(int threads, Workers.Told told) {
+        this(threads, told, AttemptTrace.none());
+    }
+
+    /** The same, for a verification whose attempts are traced. */
+    @SuppressWarnings("exports")
+    public VerificationScheduler(int threads, Workers.Told told, AttemptTrace attempts) {
+        this.attempts = attempts.cancelledBy(() -> cancelled.getCount() == 0);
         this.workers = new Workers(threads, told);
         this.told = told;
     }
@@ -40,6 +50,12 @@ public final class VerificationScheduler implements AutoCloseable {
     /** The threads, for tasks that come first. */
     public Workers workers() {
         return workers;
+    }
+
+    /** The trace of the verification, which all its provers add to. */
+    @SuppressWarnings("exports")
+    public AttemptTrace attempts() {
+        return attempts;
     }
 
     /** A task that reports its name when it is done. It has not been queued. */
@@ -87,18 +103,24 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** A prover that is cancelled with the verification, and whose effort the {@link #meter} counts. */
     public Prover prover(Settings settings) {
-        return cancelledWithAll(new Prover(settings, meter::spend));
+        return cancelledWithAll(new Prover(settings, meter::spend, attempts));
+    }
+
+    /** The same for a task that runs beside the stages of the pipeline, and so is traced with a stage of its own. */
+    @SuppressWarnings("exports")
+    public Prover prover(Settings settings, Attempt.Stage stage) {
+        return cancelledWithAll(new Prover(settings, meter::spend, attempts.at(stage)));
     }
 
     /** One for cross-checks. The meter does not count it, since they run whenever a thread is idle. */
     public Prover proverForChecks(Settings settings) {
-        return cancelledWithAll(new Prover(settings));
+        return cancelledWithAll(new Prover(settings, units -> {}, attempts.at(Attempt.Stage.CROSS_CHECKS)));
     }
 
-    /** One that is also cancelled once it has spent so many units in all. The meter does not count them. */
+    /** One for advice, which is also cancelled once it has spent so many units in all. The meter does not count them. */
     public Prover prover(Settings settings, long units) {
         EffortMeter own = new EffortMeter();
-        Prover prover = new Prover(settings, own::spend);
+        Prover prover = new Prover(settings, own::spend, attempts.at(Attempt.Stage.ADVICE));
         own.whenReached(units, () -> {
             prover.cancel();
             return true;

@@ -1,6 +1,9 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.Attempt.Result;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Term;
@@ -69,6 +72,7 @@ public final class ProofSearch {
     private final GuidedSolver guided;
     private final FiniteSolver finite;
     private final LongConsumer spent;
+    private final AttemptTrace attempts;
 
     private final Map<Sequent, Sequent> plain = new HashMap<>();
     private final Map<Map.Entry<Sequent, SequentPreprocessing>, Sequent> forms = new HashMap<>();
@@ -97,7 +101,9 @@ public final class ProofSearch {
     private @Nullable Failure exhausted;
 
     /** @param spent is told the units of each check */
-    ProofSearch(Settings settings, GuidedSolver guided, FiniteSolver finite, LongConsumer spent) {
+    ProofSearch(
+            Settings settings, GuidedSolver guided, FiniteSolver finite, LongConsumer spent, AttemptTrace attempts) {
+        this.attempts = attempts;
         this.settings = settings;
         this.guided = guided;
         this.finite = finite;
@@ -121,13 +127,31 @@ public final class ProofSearch {
 
                 if (run.proves(flat)) {
                     steps = run.steps;
+                    traceProof(sequent, run);
                     return true;
                 }
                 last = run.failure;
+                trace(strategy, sequent, isExhausted() ? Result.EXHAUSTED : Result.STUCK, run.effort);
                 exhausted = isExhausted() && !strategy.stage().isShort() ? last : exhausted;
             }
         }
         return false;
+    }
+
+    /** The strategies whose leaves the proof has taken over have their share in it, although they have failed. */
+    private void traceProof(Sequent sequent, Run run) {
+        trace(run.strategy, sequent, Result.PROVED, run.effort);
+        if (attempts.isOn()) {
+            steps.stream()
+                    .map(finders::get)
+                    .filter(finder -> !run.strategy.equals(finder))
+                    .distinct()
+                    .forEach(finder -> trace(finder, sequent, Result.USED, 0));
+        }
+    }
+
+    private void trace(ProofStrategy strategy, Sequent sequent, Result result, long effort) {
+        attempts.add(Attempt.Kind.STRATEGY, strategy.name(), sequent.name(), result, effort);
     }
 
     /** An equation of options or records falls into parts that depend on its sides, and that are equations again. */

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -47,6 +49,7 @@ public final class Prover {
     private final Z3 z3;
     private final GuidedSolver guided;
     private final FiniteSolver finite;
+    private final AttemptTrace attempts;
     private volatile Runnable beforeLong = () -> {};
 
     /**
@@ -56,21 +59,42 @@ public final class Prover {
      * @throws AssertionError if another version of Z3 than the pinned one is loaded
      */
     public Prover(Settings settings) {
-        this(settings, units -> {});
+        this(settings, units -> {}, AttemptTrace.none());
     }
 
     /**
-     * The same, which tells its effort as it goes, from the thread that spends it. Besides the solver's units, that has fixed
-     * prices for the work of putting questions to it.
+     * The same, which tells its effort and its attempts as it goes, from the thread that makes them. Besides the solver's
+     * units, the effort has fixed prices for the work of putting questions to it.
      *
      * @hidden
      */
     @Internal
-    public Prover(Settings settings, LongConsumer meter) {
+    @SuppressWarnings("exports")
+    public Prover(Settings settings, LongConsumer meter, AttemptTrace attempts) {
         this.settings = settings;
         this.z3 = new Z3(meter);
         this.guided = new GuidedSolver(z3);
         this.finite = new FiniteSolver(z3);
+        this.attempts = attempts.cancelledBy(z3::isCancelled);
+    }
+
+    /**
+     * The trace of its attempts. Whoever searches with this prover adds to it too.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("exports")
+    public AttemptTrace attempts() {
+        return attempts;
+    }
+
+    private SearchResult traced(String name, String subject, int n, SearchResult search) {
+        Attempt.Result result = search instanceof SearchResult.Found
+                ? Attempt.Result.FOUND
+                : search instanceof SearchResult.None ? Attempt.Result.NONE : Attempt.Result.EXHAUSTED;
+        attempts.add(Attempt.Kind.SEARCH, "groups/" + name, subject + ", n=" + n, result, search.effort());
+        return search;
     }
 
     /**
@@ -152,7 +176,11 @@ public final class Prover {
         SmallGroups small = new SmallGroups(sequent, least);
         long units = settings.finite().perCheck() / LOOK;
         for (int n = least; n <= largestChecked(least); n++) {
-            SearchResult search = finite.refuteLikelyValid(sequent, n, units, Math.max(1, units / BRIEF));
+            SearchResult search = traced(
+                    "small-again",
+                    sequent.name(),
+                    n,
+                    finite.refuteLikelyValid(sequent, n, units, Math.max(1, units / BRIEF)));
             small.spend(search.effort());
             small.found(n, search);
             if (search instanceof SearchResult.Found || FiniteSolver.isHard(search, units)) {
@@ -179,6 +207,7 @@ public final class Prover {
                     open.stream().map(each -> each.sequent().goal().formula()).toList();
             SearchResult search = finite.refuteLikelyValid(
                     first.withGoal("all of " + goals.size(), Terms.and(goals)), n, units, brief());
+            traced("small-together", first.name() + " and " + (goals.size() - 1) + " more", n, search);
             long share = search.effort() / open.size();
             open.forEach(each -> each.spend(share));
             if (search instanceof SearchResult.None) {
@@ -208,7 +237,8 @@ public final class Prover {
     }
 
     private void searchAlone(FiniteSolver solver, SmallGroups small, int n, long units) {
-        SearchResult search = solver.refuteLikelyValid(small.sequent(), n, units, brief());
+        SearchResult search = traced(
+                "small", small.sequent().name(), n, solver.refuteLikelyValid(small.sequent(), n, units, brief()));
         small.spend(search.effort());
         small.found(n, search);
     }
@@ -298,13 +328,20 @@ public final class Prover {
     }
 
     ProofSearch newSearch(LongConsumer spent) {
-        return new ProofSearch(settings, guided, finite, spent);
+        return new ProofSearch(settings, guided, finite, spent, attempts);
     }
 
-    private static Sequent needed(SmallGroups small, Relevance relevance, int largest) {
+    private Sequent needed(SmallGroups small, Relevance relevance, int largest) {
         long before = relevance.effort();
         Sequent needed = relevance.upTo(Math.min(largest, small.next() - 1));
-        small.spend(relevance.effort() - before);
+        long effort = relevance.effort() - before;
+        small.spend(effort);
+        if (effort > 0) {
+            boolean hasDropped =
+                    needed.hypotheses().size() < small.sequent().hypotheses().size();
+            Attempt.Result result = hasDropped ? Attempt.Result.FOUND : Attempt.Result.NONE;
+            attempts.add(Attempt.Kind.SEARCH, "groups/needless-premises", needed.name(), result, effort);
+        }
         return needed;
     }
 
@@ -318,6 +355,7 @@ public final class Prover {
         for (int n = small.next(); n <= Math.max(settings.nMax(), nearest(small.least())); n++) {
             SearchResult search = finite.refuteLikelyValid(
                     small.sequent(), n, settings.finite().perCheck() / fraction);
+            traced("larger", small.sequent().name(), n, search);
             small.spend(search.effort());
             if (search instanceof SearchResult.GaveUp && fraction == BRIEF) {
                 return false;
@@ -370,14 +408,18 @@ public final class Prover {
      */
     public boolean contradictory(String name, List<Labelled> hypotheses) {
         Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
-        ProofStrategy strategy =
-                new ProofStrategy(Stage.LONG, settings.attempts().get(0).tier(), Premises.ALL, CaseSplitting.SPLIT);
+        ProofStrategy strategy = new ProofStrategy(
+                "contradiction", Stage.LONG, settings.attempts().get(0).tier(), Premises.ALL, CaseSplitting.SPLIT);
         return fromAllPremises(never, List.of(strategy)) instanceof Outcome.Proved;
     }
 
     /** Searches for a structure of n processes in which the hypotheses hold and the goal does not. */
     public SearchResult refute(Sequent sequent, int n) {
-        return finite.refute(sequent, n, settings.finite().perCheck());
+        return traced(
+                "counterexample",
+                sequent.name(),
+                n,
+                finite.refute(sequent, n, settings.finite().perCheck()));
     }
 
     /**
@@ -389,6 +431,7 @@ public final class Prover {
     @Internal
     public SearchResult illustrate(Sequent sequent, int n) {
         return finite.refuteWithinBounds(sequent, n, settings.finite().perCheck())
+                .map(search -> traced("illustration", sequent.name(), n, search))
                 .orElseGet(() -> refute(sequent, n));
     }
 
@@ -397,7 +440,11 @@ public final class Prover {
      * contradictory.
      */
     public SearchResult satisfiable(String name, List<Labelled> hypotheses, int n) {
-        return finite.satisfy(name, hypotheses, n, settings.finite().perCheck());
+        return traced(
+                "model",
+                name,
+                n,
+                finite.satisfy(name, hypotheses, n, settings.finite().perCheck()));
     }
 
     /**
@@ -409,9 +456,9 @@ public final class Prover {
     @Internal
     public boolean hasWitness(List<Labelled> hypotheses, int n) {
         Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
-        return finite.forWitnesses()
-                        .refuteLikelyValid(never, n, settings.finite().perCheck())
-                instanceof SearchResult.Found;
+        SearchResult search = finite.forWitnesses()
+                .refuteLikelyValid(never, n, settings.finite().perCheck());
+        return traced("witness", never.name(), n, search) instanceof SearchResult.Found;
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.store;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.Settings;
@@ -26,6 +28,10 @@ public final class TaskResultCache {
     private final ProofStore store;
     private final BooleanSupplier isCutShort;
     private final CacheKeys keys;
+    private final AttemptTrace attempts;
+
+    /** The keys whose results were traced; a result can be asked for several times. */
+    private final Set<String> recalled = ConcurrentHashMap.newKeySet();
     /** Which of two tasks with one key ends first depends on timing, so neither takes the other's result. */
     private final Set<String> made = ConcurrentHashMap.newKeySet();
 
@@ -49,6 +55,13 @@ public final class TaskResultCache {
      * @param isCutShort whether a cancellation or the clock may have ended a task early; nothing is stored from then on
      */
     public TaskResultCache(ProofStore store, BooleanSupplier isCutShort) {
+        this(store, isCutShort, AttemptTrace.none());
+    }
+
+    /** The same, which traces each result that it finds. */
+    @SuppressWarnings("exports")
+    public TaskResultCache(ProofStore store, BooleanSupplier isCutShort, AttemptTrace attempts) {
+        this.attempts = attempts.at(Attempt.Stage.VERIFICATION);
         this.store = store;
         this.isCutShort = isCutShort;
         this.keys = new CacheKeys(store.ignored());
@@ -69,16 +82,22 @@ public final class TaskResultCache {
      *     nothing is stored
      */
     public <R extends Record> Entry<R> of(Class<R> type, Supplier<List<?>> inputs) {
+        return of(type, "", inputs);
+    }
+
+    /** The same for a task that is traced with a subject. The key does not depend on that. */
+    public <R extends Record> Entry<R> of(Class<R> type, String subject, Supplier<List<?>> inputs) {
         Optional<String> key = store.isNone()
                 ? Optional.empty()
                 : ProverCode.fingerprint().flatMap(code -> keys.of(List.of(FORMAT, code, type, inputs.get())));
-        return new Entry<>(type, key);
+        return new Entry<>(type, subject, key);
     }
 
     /** The entry of the proof of an obligation. */
     public Entry<Proof> ofProof(ProofObligation obligation, Settings settings, Patience patience) {
         return of(
                 Proof.class,
+                obligation.name(),
                 () -> List.of(
                         obligation.kind(), obligation.alternatives(), obligation.consistent(), settings, patience));
     }
@@ -86,9 +105,11 @@ public final class TaskResultCache {
     /** The place of one task's result. */
     public final class Entry<R extends Record> {
         private final Class<R> type;
+        private final String subject;
         private final Optional<String> key;
 
-        private Entry(Class<R> type, Optional<String> key) {
+        private Entry(Class<R> type, String subject, Optional<String> key) {
+            this.subject = subject;
             this.type = type;
             this.key = key;
         }
@@ -104,8 +125,13 @@ public final class TaskResultCache {
 
         /** The result of an earlier verification. */
         public Optional<R> find() {
-            return key.flatMap(it -> store.read(it).filter(text -> !made.contains(it)))
+            Optional<R> found = key.flatMap(it -> store.read(it).filter(text -> !made.contains(it)))
                     .flatMap(text -> RecordCodec.read(type, text));
+            if (attempts.isOn() && found.isPresent() && recalled.add(key.orElseThrow())) {
+                String task = type.getName().substring(type.getName().lastIndexOf('.') + 1);
+                attempts.add(Attempt.Kind.CACHE, task.replace('$', '.'), subject, Attempt.Result.CACHED, 0);
+            }
+            return found;
         }
 
         /** Stores the result, and returns it. */

@@ -54,7 +54,7 @@ class InvariantStrengtheningTest {
 
     private static SystemProofs<Fuse> with(String name, Term formula) {
         InferredLemmas lemmas = new InferredLemmas(
-                List.of(new InferredLemmas.Invariant(name, false, Map.of(0, StoredTerm.of(formula)))),
+                List.of(new InferredLemmas.Invariant(name, false, Map.of(0, StoredTerm.of(formula)), List.of())),
                 List.of(),
                 List.of());
         return proved(FUSE, lemmas);
@@ -130,7 +130,7 @@ class InvariantStrengtheningTest {
                 ending,
                 new InferredLemmas(
                         List.of(),
-                        List.of(new InferredLemmas.Step(0, 0, Map.of(0, StoredTerm.of(inferred)))),
+                        List.of(new InferredLemmas.Step(0, 0, Map.of(0, StoredTerm.of(inferred)), List.of())),
                         List.of()));
     }
 
@@ -167,9 +167,9 @@ class InvariantStrengtheningTest {
             spec.termination("ends").then("first", g -> true).then("young", g -> g.forAll(p -> p.age == 0));
         });
         InferredLemmas lemmas = new InferredLemmas(
-                List.of(new InferredLemmas.Invariant("calm", false, Map.of(0, StoredTerm.of(CALM)))),
+                List.of(new InferredLemmas.Invariant("calm", false, Map.of(0, StoredTerm.of(CALM)), List.of())),
                 List.of(new InferredLemmas.Step(
-                        0, 0, Map.of(0, StoredTerm.of(formula(g -> g.forAll(p -> p.age == 7)))))),
+                        0, 0, Map.of(0, StoredTerm.of(formula(g -> g.forAll(p -> p.age == 7)))), List.of())),
                 List.of());
 
         SystemProofs<Fuse> result = proved(ending, lemmas);

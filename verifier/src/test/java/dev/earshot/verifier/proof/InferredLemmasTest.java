@@ -47,8 +47,8 @@ class InferredLemmasTest {
         StoredTerm any = StoredTerm.of(Literal.TRUE);
         InferredLemmas lemmas = new InferredLemmas(
                 List.of(
-                        new InferredLemmas.Invariant("early", false, Map.of(0, any)),
-                        new InferredLemmas.Invariant("late", false, Map.of(1, any))),
+                        new InferredLemmas.Invariant("early", false, Map.of(0, any), List.of()),
+                        new InferredLemmas.Invariant("late", false, Map.of(1, any), List.of())),
                 List.of(),
                 List.of());
 

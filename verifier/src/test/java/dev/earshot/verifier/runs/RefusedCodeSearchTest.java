@@ -11,6 +11,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.counterexample.SampledRuns;
 import java.util.List;
 import java.util.Set;
@@ -81,7 +82,8 @@ class RefusedCodeSearchTest {
             spec.property("also false", g -> g.none(p -> p.dialled > 1));
         });
 
-        RefusedCodeSearch search = RefusedCodeSearch.of(lock, Set.of(SHUT), Options.usual(), () -> false);
+        RefusedCodeSearch search =
+                RefusedCodeSearch.of(lock, Set.of(SHUT), Options.usual(), () -> false, AttemptTrace.none());
 
         assertThat(search.runs()).containsOnlyKeys(SHUT);
         assertThat(search.note())
@@ -91,7 +93,8 @@ class RefusedCodeSearchTest {
 
     @Test
     void a_claim_that_holds_gets_only_a_note_on_what_was_searched() {
-        RefusedCodeSearch search = RefusedCodeSearch.of(openedBy(-1), Set.of(), Options.usual(), () -> false);
+        RefusedCodeSearch search =
+                RefusedCodeSearch.of(openedBy(-1), Set.of(), Options.usual(), () -> false, AttemptTrace.none());
 
         assertThat(search.runs()).isEmpty();
         assertThat(search.note())

@@ -7,6 +7,7 @@ import static dev.earshot.verifier.formula.Terms.integer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sequent;
@@ -33,7 +34,8 @@ class ByPositionsTest {
                 .filter(it -> it.form() == SequentPreprocessing.BY_POSITIONS && it.tier() == Tier.WHOLE)
                 .findFirst()
                 .orElseThrow();
-        return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})
+        return new ProofSearch(
+                        Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {}, AttemptTrace.none())
                 .proves(sequent, strategy);
     }
 

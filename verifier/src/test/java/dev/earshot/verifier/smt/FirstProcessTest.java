@@ -9,6 +9,7 @@ import static dev.earshot.verifier.formula.Terms.not;
 import static dev.earshot.verifier.transition.Vocabulary.heard;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -82,7 +83,8 @@ class FirstProcessTest {
                 .filter(it -> it.form() == SequentPreprocessing.BY_POSITIONS)
                 .findFirst()
                 .orElseThrow();
-        return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})
+        return new ProofSearch(
+                        Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {}, AttemptTrace.none())
                 .proves(sequent, strategy);
     }
 }

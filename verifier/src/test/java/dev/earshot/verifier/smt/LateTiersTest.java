@@ -10,6 +10,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.Topology;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
@@ -162,7 +163,8 @@ class LateTiersTest {
                 .filter(it -> it.tier() == tier && it.appliesTo(sequent))
                 .findFirst()
                 .orElseThrow();
-        return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})
+        return new ProofSearch(
+                        Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {}, AttemptTrace.none())
                 .proves(sequent, strategy);
     }
 

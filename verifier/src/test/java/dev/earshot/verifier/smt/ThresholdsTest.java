@@ -2,6 +2,7 @@ package dev.earshot.verifier.smt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -34,10 +35,11 @@ class ThresholdsTest {
     private boolean proves(Tier tier, Sequent sequent) {
         Effort effort = new Effort(UNITS, 10 * UNITS);
         Settings settings = new Settings(List.of(new Settings.Attempt(tier, effort, 0)), effort, 1, 1, 1);
-        return new ProofSearch(settings, guided, new FiniteSolver(z3), units -> {})
+        return new ProofSearch(settings, guided, new FiniteSolver(z3), units -> {}, AttemptTrace.none())
                 .proves(
                         sequent,
                         new ProofStrategy(
+                                tier.name(),
                                 ProofStrategy.Stage.LONG,
                                 tier,
                                 ProofStrategy.Premises.ALL,

@@ -10,6 +10,7 @@ import static dev.earshot.verifier.formula.Terms.le;
 import static dev.earshot.verifier.formula.Terms.or;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -50,10 +51,11 @@ class WitnessBudgetTest {
         Settings.Attempt attempt = new Settings.Attempt(Tier.LEAN, new Effort(1_000, perSequent), 0);
         Settings settings = new Settings(List.of(attempt), Effort.USUAL, 1, 1, 1);
         List<Long> efforts = new ArrayList<>();
-        new ProofSearch(settings, new GuidedSolver(z3), new FiniteSolver(z3), efforts::add)
+        new ProofSearch(settings, new GuidedSolver(z3), new FiniteSolver(z3), efforts::add, AttemptTrace.none())
                 .proves(
                         withWrongWitnesses(),
                         new ProofStrategy(
+                                "lean",
                                 ProofStrategy.Stage.LONG,
                                 Tier.LEAN,
                                 ProofStrategy.Premises.ALL,

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.clauses;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
@@ -29,11 +30,23 @@ public final class CandidateClause {
 
     private final int[] literals;
     private final Count[] counts;
+    private final ConjectureFamily family;
 
-    CandidateClause(int[] literals, List<Count> counts) {
+    CandidateClause(ConjectureFamily family, int[] literals, List<Count> counts) {
+        this.family = family;
         this.literals = literals.clone();
         this.counts = counts.toArray(Count[]::new);
         Arrays.sort(this.literals);
+    }
+
+    /** Where it comes from. Its weaker forms come from there too. */
+    public ConjectureFamily family() {
+        return family;
+    }
+
+    /** The same clause, from another family. */
+    public CandidateClause of(ConjectureFamily other) {
+        return new CandidateClause(other, literals, List.of(counts));
     }
 
     /** The processes q of which it is false, as bits. */
@@ -80,13 +93,17 @@ public final class CandidateClause {
     /** The clause with one more literal. */
     CandidateClause or(int literal) {
         return new CandidateClause(
-                IntStream.concat(Arrays.stream(literals), IntStream.of(literal)).toArray(), List.of(counts));
+                family,
+                IntStream.concat(Arrays.stream(literals), IntStream.of(literal)).toArray(),
+                List.of(counts));
     }
 
     /** The clause with one more count, which comes first. */
     CandidateClause or(Count count) {
         return new CandidateClause(
-                literals, Stream.concat(Stream.of(count), Arrays.stream(counts)).toList());
+                family,
+                literals,
+                Stream.concat(Stream.of(count), Arrays.stream(counts)).toList());
     }
 
     /** Its count, if it has one only, and that is a quorum with room for an alternative. */
@@ -98,7 +115,7 @@ public final class CandidateClause {
 
     /** The clause with this count in place of its own. */
     CandidateClause counting(Count count) {
-        return new CandidateClause(literals, List.of(count));
+        return new CandidateClause(family, literals, List.of(count));
     }
 
     public boolean counts() {

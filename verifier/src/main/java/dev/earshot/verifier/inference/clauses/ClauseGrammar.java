@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.clauses;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
@@ -239,14 +240,15 @@ public final class ClauseGrammar {
         for (int number : ofOne) {
             Guarded literal = literals.get(number);
             if (literal.space() == LiteralValuation.NO_KEY || literal.isAnchor()) {
-                clauses.add(new CandidateClause(new int[] {number}, List.of()));
+                clauses.add(new CandidateClause(ConjectureFamily.BASICS, new int[] {number}, List.of()));
             } else if (literal.ifAbsent()) {
                 spaces.get(literal.space()).anchors().stream()
                         .filter(has -> parts.of(has).isPresent() && !has.free().contains(Q))
                         .mapToInt(has -> literal(has, true, true))
                         .filter(lacks ->
                                 lacks >= 0 && !literals.get(lacks).atom().equals(literal.atom()))
-                        .forEach(lacks -> clauses.add(new CandidateClause(new int[] {lacks, number}, List.of())));
+                        .forEach(lacks -> clauses.add(
+                                new CandidateClause(ConjectureFamily.BASICS, new int[] {lacks, number}, List.of())));
             }
         }
         return clauses;

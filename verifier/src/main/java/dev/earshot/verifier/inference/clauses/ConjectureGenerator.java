@@ -3,6 +3,7 @@ package dev.earshot.verifier.inference.clauses;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Terms;
@@ -41,6 +42,7 @@ public final class ConjectureGenerator {
                 for (Slot other : alike(value)) {
                     agreements(list, value, condition, other);
                     if ((hints.isSent(other) || !hints.ballotsOf(other).isEmpty()) && !isOverruledByBallots(other)) {
+                        list.begin(ConjectureFamily.VALUE_QUORUMS);
                         quorums(list, List.of(condition, Test.present(value)), Test.held(value, other));
                     }
                     if (hints.isSent(other)) {
@@ -57,6 +59,7 @@ public final class ConjectureGenerator {
         hints.copies.forEach(copy -> sources(list, copy));
         hints.flags.forEach(votes::flagLocks);
         hints.choices.forEach(votes::elections);
+        list.begin(ConjectureFamily.KEYED_LOCKS);
         grammar.keyedLocks.forEach(lock -> quorums(list, List.of(Test.present(lock.outcome())), Test.of(lock.test())));
         return list.clauses();
     }
@@ -64,6 +67,7 @@ public final class ConjectureGenerator {
     /** Candidates for the end of a good round: all pass a test, or the coordinator does, or all hold one value. */
     public List<CandidateClause> achievements() {
         ConjectureList list = new ConjectureList(grammar);
+        list.begin(ConjectureFamily.ACHIEVEMENTS);
         for (Test condition : hints.conditions) {
             list.implies(List.of(), condition);
             hints.leaders.forEach(leader -> list.implies(List.of(leader), condition));
@@ -91,6 +95,7 @@ public final class ConjectureGenerator {
 
     /** An assignment only moves values, so each is an input. Liars may bring in others, unless all inputs are equal. */
     private void origins(ConjectureList list, Slot value, Test condition) {
+        list.begin(ConjectureFamily.ORIGINS);
         int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
         for (Slot input : hints.origins()) {
             if (input.term().sort().equals(value.term().sort())) {
@@ -113,6 +118,7 @@ public final class ConjectureGenerator {
 
     /** A value is a sentinel, or the input of some process of a subgroup, such as the sender of a broadcast. */
     private void originsInSubgroups(ConjectureList list, Slot value) {
+        list.begin(ConjectureFamily.ORIGINS_IN_SUBGROUPS);
         int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
         List<Test> premises = new ArrayList<>(hints.conditionsOf(value));
         if (value.term().sort() == Sort.INT) {
@@ -133,6 +139,7 @@ public final class ConjectureGenerator {
 
     /** Values that one sender or intersecting quorums have given are equal. What is in one collection is in another. */
     private void agreements(ConjectureList list, Slot value, Test condition, Slot other) {
+        list.begin(ConjectureFamily.AGREEMENTS);
         Test held = Test.held(value, other);
         Test own = new Test(Rewriting.substitute(held.term(), Q, P), false);
         list.implies(List.of(condition), own);
@@ -146,6 +153,7 @@ public final class ConjectureGenerator {
     }
 
     private void consequences(ConjectureList list, Test condition) {
+        list.begin(ConjectureFamily.CONSEQUENCES);
         hints.leaders.forEach(leader -> list.implies(List.of(condition), leader));
         hints.times.forEach(time -> list.implies(List.of(condition), time));
         for (Test other : hints.conditions) {
@@ -159,6 +167,7 @@ public final class ConjectureGenerator {
 
     /** What p has stored under the key q is, or was, true of q, unless q lies. */
     private void sources(ConjectureList list, Slot copy) {
+        list.begin(ConjectureFamily.SOURCES);
         if (copy.term().sort() == Sort.BOOL) {
             Stream.concat(hints.conditions.stream(), hints.flags.stream().map(it -> Test.of(it.term())))
                     .forEach(it -> list.implies(List.of(Test.of(copy.term())), it.ofQ()));
@@ -180,6 +189,7 @@ public final class ConjectureGenerator {
 
     /** Where processes lead in the order of their positions, the first that has not failed makes the values agree. */
     private void turns(ConjectureList list, Slot value) {
+        list.begin(ConjectureFamily.TURNS);
         for (Test hasLed : hints.pastTurns) {
             Test alive = Test.of(Terms.apply(Vocabulary.ALIVE, Q));
             list.implies(List.of(hasLed, alive), Test.same(value, value));
@@ -189,6 +199,7 @@ public final class ConjectureGenerator {
 
     /** What is in the place of a process is the value of that process. */
     private void owners(ConjectureList list, Slot element) {
+        list.begin(ConjectureFamily.OWNERS);
         int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
         grammar.spaces.stream()
                 .filter(space -> space.isSpokenBy(element.term()))

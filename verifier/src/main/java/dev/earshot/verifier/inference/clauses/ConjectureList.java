@@ -3,6 +3,7 @@ package dev.earshot.verifier.inference.clauses;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.P;
 import static dev.earshot.verifier.inference.clauses.ClauseGrammar.Q;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
@@ -67,9 +68,15 @@ final class ConjectureList {
     private final ClauseGrammar grammar;
     private final List<CandidateClause> clauses = new ArrayList<>();
     private final Set<List<Object>> seen = new HashSet<>();
+    private Optional<ConjectureFamily> family = Optional.empty();
 
     ConjectureList(ClauseGrammar grammar) {
         this.grammar = grammar;
+    }
+
+    /** The conjectures that follow are of this family, unless an earlier family has made the same. */
+    void begin(ConjectureFamily next) {
+        family = Optional.of(next);
     }
 
     List<CandidateClause> clauses() {
@@ -121,7 +128,7 @@ final class ConjectureList {
                 && IntStream.of(literals).allMatch(it -> it >= 0)
                 && counts.stream().allMatch(Count::isInGrammar)
                 && seen.add(List.of(IntStream.of(literals).boxed().toList(), counts))) {
-            CandidateClause clause = new CandidateClause(literals, counts);
+            CandidateClause clause = new CandidateClause(family.orElseThrow(), literals, counts);
             if (clause.isAnchored(grammar)) {
                 clauses.add(clause);
             }

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.clauses;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.inference.groups.QuorumTable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -287,7 +288,8 @@ public final class SeparatingClauseFinder {
             if (next == null) {
                 int[] literals = new int[count];
                 Arrays.setAll(literals, i -> candidates[chosen[i]]);
-                if (meetsObjection(new CandidateClause(literals, quorum == null ? List.of() : List.of(quorum)))) {
+                if (meetsObjection(new CandidateClause(
+                        ConjectureFamily.SEPARATION, literals, quorum == null ? List.of() : List.of(quorum)))) {
                     extend(quorum, chosen, count, allowed);
                 }
                 return;

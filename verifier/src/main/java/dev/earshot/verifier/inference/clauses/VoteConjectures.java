@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.clauses;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -64,6 +65,7 @@ final class VoteConjectures {
 
     /** No choice by the largest ballot can take another value than the one that q holds. */
     void locks(Slot value, Test condition, Slot chosen, Slot ballot) {
+        list.begin(ConjectureFamily.LOCKS);
         Test later = later(ballot);
         List<Test> differs =
                 List.of(condition.ofQ(), inUse(chosen), Test.same(chosen, value).not());
@@ -72,6 +74,7 @@ final class VoteConjectures {
             quorums(differs, later);
         }
         List<Test> settled = List.of(condition.ofQ(), Test.present(value).ofQ());
+        list.begin(ConjectureFamily.LOCKS_WITHOUT_VALUE);
         // a sender without a value has a ballot too, which must not win either
         for (Term exists : parts.guard(chosen.term()).operands(Operator.AND)) {
             hints.conditions.stream().filter(it -> it.term().equals(exists)).forEach(holds -> {
@@ -91,6 +94,7 @@ final class VoteConjectures {
             });
         }
         if (ballot.keys().size() < chosen.keys().size()) {
+            list.begin(ConjectureFamily.LOG_LOCKS);
             // one ballot is for a whole log, and the log of p may end before the entry
             List<Integer> has = List.of(list.surely(Test.same(chosen, value)));
             List<Test> ranked = with(settled, Test.present(ballot));
@@ -100,6 +104,7 @@ final class VoteConjectures {
             }
         }
         waysToDecide(value, condition, chosen, ballot, differs);
+        list.begin(ConjectureFamily.OFFER_LOCKS);
         for (Offer offer : hints.isClaimed(value) ? offers(new Vote(chosen, ballot)) : List.<Offer>of()) {
             quorums(
                     List.of(
@@ -126,6 +131,7 @@ final class VoteConjectures {
      * further vote in it, and so counts for the lock like one with a later vote.
      */
     private void instanceLock(Slot outcome, List<Test> settled, Slot chosen, Slot ballot, Slot instance) {
+        list.begin(ConjectureFamily.INSTANCE_LOCKS);
         Term key = outcome.keys().get(0);
         Test isAt = Test.of(Terms.eq(key, instance.term()));
         int hasLeft = list.surely(Test.of(Terms.lt(key, instance.term())).ofQ());
@@ -157,6 +163,7 @@ final class VoteConjectures {
      * of two, each with its threshold, and the usual one holds of the other ballots.
      */
     private void waysToDecide(Slot value, Test condition, Slot chosen, Slot ballot, List<Test> differs) {
+        list.begin(ConjectureFamily.WAYS_TO_DECIDE);
         Test later = later(ballot);
         Test voted = hints.hasMoved(ballot);
         List<Integer> thresholds = hints.thresholds(later);
@@ -199,11 +206,13 @@ final class VoteConjectures {
 
     /** What holds of a vote, whether or not anybody has decided. */
     void ballots(Slot value) {
+        list.begin(ConjectureFamily.BALLOTS);
         for (Slot rank : hints.ranksOf(value)) {
             list.implies(List.of(Test.same(rank, rank)), Test.same(value, value));
         }
         for (Slot ballot : hints.ballotsOf(value)) {
             Test voted = hints.hasMoved(ballot);
+            list.begin(ConjectureFamily.BALLOTS);
             // a ballot that tells whether there is a vote is tested in place of the value
             list.implies(List.of(voted), Test.present(value));
             list.implies(List.of(Test.present(value)), voted);
@@ -217,6 +226,7 @@ final class VoteConjectures {
     }
 
     private void oneValue(Slot value, Slot ballot) {
+        list.begin(ConjectureFamily.ONE_VALUE);
         Test voted = hints.hasMoved(ballot);
         if (value.isKey() && ballot.isKey()) {
             list.implies(
@@ -233,6 +243,7 @@ final class VoteConjectures {
 
     /** A quorum has promised the ballot of a vote. If a later vote differs, a quorum has left that ballot without voting. */
     private void promises(Slot value, Slot ballot) {
+        list.begin(ConjectureFamily.PROMISES);
         Test voted = hints.hasMoved(ballot);
         for (Slot promised : promisesOf(ballot)) {
             quorums(List.of(voted), Test.atMost(ballot, promised));
@@ -277,6 +288,7 @@ final class VoteConjectures {
     private void offered(Vote vote) {
         Offer cast = new Offer(hints.hasMoved(vote.ballot()), vote.value(), vote.ballot());
         for (Offer offer : offers(vote)) {
+            list.begin(ConjectureFamily.OFFERS);
             for (List<Offer> pair : List.of(List.of(offer, cast), List.of(cast, offer), List.of(offer, offer))) {
                 Offer older = pair.get(0);
                 Offer newer = pair.get(1);
@@ -301,6 +313,7 @@ final class VoteConjectures {
 
     /** A leader fills further slots without asking again. So no other has its ballot, and it knows every vote in it. */
     private void soleLeader(Offer offer, Offer cast) {
+        list.begin(ConjectureFamily.SOLE_LEADER);
         list.implies(
                 List.of(offer.isMade(), offer.isMade().ofQ(), Test.same(offer.ballot(), offer.ballot())),
                 Test.of(Terms.eq(ClauseGrammar.P, ClauseGrammar.Q)));
@@ -319,6 +332,7 @@ final class VoteConjectures {
 
     /** A vote that a quorum shares may be decided at any time, so it is locked already. */
     private void shared(Slot value, Slot ballot) {
+        list.begin(ConjectureFamily.SHARED_VOTES);
         Test voted = hints.hasMoved(ballot);
         Test agrees = Test.held(value, value);
         for (int threshold : hints.thresholds(agrees)) {
@@ -354,6 +368,7 @@ final class VoteConjectures {
      * A voter is ahead of its candidate only by what it has got in that term.
      */
     void elections(Slot choice) {
+        list.begin(ConjectureFamily.ELECTIONS);
         Test isForP = Test.of(Terms.eq(choice.ofQ().term(), ClauseGrammar.P));
         for (Slot term : hints.ballotsOf(choice)) {
             List<Slot> used = promisesOf(term);
@@ -383,6 +398,7 @@ final class VoteConjectures {
 
     /** A vote for yes or no is locked by the outcome: at each key, or at some key if any one is enough for that outcome. */
     void flagLocks(Slot flag) {
+        list.begin(ConjectureFamily.FLAG_LOCKS);
         for (Slot ballot : hints.ballotsOf(flag)) {
             if (!hints.isSent(flag) || !hints.isSent(ballot) || !hints.areAssignedAlike(flag, ballot)) {
                 continue;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.inference.clauses.LiteralValuation;
 import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,9 @@ final class CandidateLemma {
     final double cost;
     final Optional<GuidedClaim> property;
 
+    /** All that have offered it to the search. */
+    final Set<ConjectureFamily> families = EnumSet.noneOf(ConjectureFamily.class);
+
     private final Optional<CandidateClause> clause;
     private final IntFunction<Term> readings;
     private final BitSet rejected = new BitSet();
@@ -81,6 +86,7 @@ final class CandidateLemma {
         this.property = Optional.empty();
         this.readings = point -> term;
         this.cost = 0;
+        families.add(ConjectureFamily.LEMMA_FILE);
     }
 
     CandidateLemma(GuidedClaim property, int rounds) {
@@ -88,6 +94,7 @@ final class CandidateLemma {
         this.property = Optional.of(property);
         this.readings = point -> property.at(point).orElseThrow().formula();
         this.cost = 0;
+        families.add(ConjectureFamily.PROPERTIES);
         IntStream.range(0, rounds).filter(point -> property.at(point).isEmpty()).forEach(rejected::set);
     }
 

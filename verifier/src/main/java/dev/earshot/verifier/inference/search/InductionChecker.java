@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.blocks.BlockStepSearch;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -58,6 +59,9 @@ final class InductionChecker implements AutoCloseable {
 
     /** Goals that begin with the same round, and go on or not, have most formulas in common. */
     private record Segment(int round, boolean isComposed) {
+        /** The rounds of a run, from its initial state on. */
+        static final Segment OF_RUNS = new Segment(GoalForm.START, true);
+
         static Segment of(GoalForm form) {
             return new Segment(form.round(), form.isComposed());
         }
@@ -218,7 +222,8 @@ final class InductionChecker implements AutoCloseable {
                 return each;
             }
         }
-        IncrementalModelFinder.Answer answer = ask(Segment.of(form), group, List.copyOf(formulas), form.goal(), times);
+        IncrementalModelFinder.Answer answer =
+                ask(form.sequent().name(), Segment.of(form), group, List.copyOf(formulas), form.goal(), times);
         if (answer.structure().isEmpty()) {
             earlier.add(answer);
         }
@@ -234,7 +239,7 @@ final class InductionChecker implements AutoCloseable {
     Answer againstRun(SmallGroup group, List<Term> run, Term goal, List<UnaryOperator<Term>> moments) {
         List<Term> formulas = new ArrayList<>(run);
         formulas.addAll(fewValues(run));
-        IncrementalModelFinder.Answer answer = ask(new Segment(GoalForm.START, true), group, formulas, goal, 2);
+        IncrementalModelFinder.Answer answer = ask("a lemma", Segment.OF_RUNS, group, formulas, goal, 2);
         List<Function> later =
                 moments.stream().flatMap(it -> state(it).stream()).toList();
         return new Answer(
@@ -264,18 +269,35 @@ final class InductionChecker implements AutoCloseable {
     }
 
     private IncrementalModelFinder.Answer ask(
-            Segment segment, SmallGroup group, List<Term> formulas, Term goal, double times) {
+            String subject, Segment segment, SmallGroup group, List<Term> formulas, Term goal, double times) {
         IncrementalModelFinder solver = solvers.computeIfAbsent(
                 List.of(segment, group), any -> IncrementalModelFinder.of(prover, group.size(), vocabulary));
         List<Term> given = Stream.concat(formulas.stream().map(it -> weighed(it, group)), group.premises().stream())
                 .toList();
         IncrementalModelFinder.Answer answer = solver.refute(given, weighed(goal, group), times);
+        trace(
+                (group.isWeighted() ? "weighted-" : "") + (segment.equals(Segment.OF_RUNS) ? "run" : "step"),
+                subject + ", n=" + group.size(),
+                answer.structure().isPresent(),
+                answer.isGivenUp(),
+                answer.effort());
         budget.spend(InferenceBudget.question(answer), answer.effort());
         Set<Term> conflict = formulas.stream()
                 .filter(it -> answer.conflict().contains(weighed(it, group)))
                 .collect(Collectors.toSet());
         return new IncrementalModelFinder.Answer(
                 answer.structure(), conflict, answer.effort(), answer.translated(), answer.isGivenUp());
+    }
+
+    private void trace(String name, String subject, boolean hasFound, boolean isGivenUp, long effort) {
+        Attempt.Result inVain = isGivenUp ? Attempt.Result.EXHAUSTED : Attempt.Result.NONE;
+        prover.attempts()
+                .add(
+                        Attempt.Kind.SEARCH,
+                        "induction/" + name,
+                        subject,
+                        hasFound ? Attempt.Result.FOUND : inVain,
+                        effort);
     }
 
     private Term weighed(Term formula, SmallGroup group) {
@@ -351,6 +373,12 @@ final class InductionChecker implements AutoCloseable {
         }
         BlockStepSearch.Result search = BlockStepSearch.refute(
                 prover, system, goal.form.round(), goals.sequent(goal, goal.assumed()), InferenceBudget.AMONG_BLOCKS);
+        trace(
+                "step-among-blocks",
+                goal.form.sequent().name(),
+                search.counterexample().isPresent(),
+                search.effort() >= InferenceBudget.AMONG_BLOCKS,
+                search.effort());
         budget.spend(search.effort(), search.effort());
         return search.counterexample().isPresent();
     }

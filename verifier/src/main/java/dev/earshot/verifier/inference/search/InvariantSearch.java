@@ -2,6 +2,9 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.attempts.AttemptTrace;
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -67,7 +70,7 @@ public final class InvariantSearch {
     }
 
     /** An invariant, and its Java for the body of {@code specify(Spec spec)}. */
-    public record Invariant(GuidedClaim claim, String statement) {}
+    public record Invariant(GuidedClaim claim, String statement, List<ConjectureFamily> families) {}
 
     /**
      * What holds after a good round of which the author claims nothing.
@@ -75,7 +78,8 @@ public final class InvariantSearch {
      * @param link the index of the round in the termination
      * @param statement its Java for the body of {@code specify(Spec spec)}
      */
-    public record GoodRoundLemma(String termination, int link, Term formula, String statement) {}
+    public record GoodRoundLemma(
+            String termination, int link, Term formula, String statement, List<ConjectureFamily> families) {}
 
     /**
      * The first goal that stays open.
@@ -134,6 +138,7 @@ public final class InvariantSearch {
     private final GoalProver prover;
     private final ProofGraph graph;
     private final InferenceBudget budget;
+    private final AttemptTrace attempts;
     private final Set<String> closed = new LinkedHashSet<>();
     private final List<ProofObligation> failed = new ArrayList<>();
 
@@ -142,7 +147,9 @@ public final class InvariantSearch {
             InductionChecker induction,
             GoalProver prover,
             ProofGraph graph,
-            InferenceBudget budget) {
+            InferenceBudget budget,
+            AttemptTrace attempts) {
+        this.attempts = attempts;
         this.goals = goals;
         this.induction = induction;
         this.prover = prover;
@@ -211,8 +218,9 @@ public final class InvariantSearch {
             boolean hasLiars =
                     system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
             ProofEscalation escalation = new ProofEscalation(induction, forAll, pool, hasLiars, progress);
-            ProofGraph graph = new ProofGraph(goals, escalation, examples, supporter, pool, cones, progress);
-            InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget);
+            LemmaTrace trace = new LemmaTrace(prover.attempts(), pool, budget);
+            ProofGraph graph = new ProofGraph(goals, escalation, examples, supporter, pool, cones, progress, trace);
+            InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget, prover.attempts());
             Set<String> taken = FoundNames.taken(system);
             taken.addAll(reserved.names());
             Supplier<SpecStatementWriter> naming = () -> new SpecStatementWriter(protocol, parts, taken);
@@ -228,6 +236,7 @@ public final class InvariantSearch {
             StopReason ending = groups.isEmpty()
                     ? StopReason.STUCK
                     : search.pursueAll(reserved.proved(), progress, naming, explaining);
+            trace.endAll();
             if (prover.isCancelled() || ending == StopReason.REFUTED) {
                 return new InferenceResult(
                         prover.isCancelled() ? StopReason.CANCELLED : ending,
@@ -310,7 +319,9 @@ public final class InvariantSearch {
             }
             budget.startGoal(share(obligation));
             listener.pursues(obligation, budget::spent);
+            long before = budget.spent();
             StopReason outcome = outcome(wanted);
+            attempts.add(Attempt.Kind.GOAL, "by-phases", obligation.name(), result(outcome), budget.spent() - before);
             if (outcome == StopReason.REFUTED || outcome == StopReason.CANCELLED) {
                 return outcome;
             }
@@ -345,6 +356,16 @@ public final class InvariantSearch {
         } catch (ReachableStateSamples.Refuted e) {
             return StopReason.REFUTED;
         }
+    }
+
+    private static Attempt.Result result(StopReason outcome) {
+        return switch (outcome) {
+            case PROVED -> Attempt.Result.PROVED;
+            case STUCK -> Attempt.Result.STUCK;
+            case EXHAUSTED -> Attempt.Result.EXHAUSTED;
+            case REFUTED -> Attempt.Result.REFUTED;
+            case CANCELLED -> Attempt.Result.CANCELLED;
+        };
     }
 
     /** Once a claim is open, the author is waiting to hear of it. A termination is worth less than safety. */

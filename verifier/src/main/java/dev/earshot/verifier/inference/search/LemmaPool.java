@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.inference.clauses.CandidateClause;
@@ -63,8 +64,10 @@ final class LemmaPool {
     CandidateLemma lemma(CandidateClause clause) {
         budget.spend(InferenceBudget.LEMMA);
         Term term = clause.term(grammar);
-        return lemmas.computeIfAbsent(
+        CandidateLemma lemma = lemmas.computeIfAbsent(
                 CandidateClause.key(term), any -> new CandidateLemma(clause, term, clause.cost(grammar)));
+        lemma.families.add(clause.family());
+        return lemma;
     }
 
     /** Rejects the lemma at a point. */
@@ -139,7 +142,12 @@ final class LemmaPool {
         List<CandidateClause> found = new ArrayList<>();
         List<LiteralValuation> views = examples.arbitrary();
         for (int i = 0; i < views.size(); i += 1 + views.size() / SEPARATED_VIEWS) {
-            finder.separate(views.subList(i, i + 1), List.copyOf(found), 2, 2, found::add);
+            finder.separate(
+                    views.subList(i, i + 1),
+                    List.copyOf(found),
+                    2,
+                    2,
+                    it -> found.add(it.of(ConjectureFamily.IMPLICATIONS)));
         }
         return plausible(found, point);
     }
@@ -192,8 +200,14 @@ final class LemmaPool {
         return all.stream()
                 .filter(it -> it.counts() && it.excludes(state))
                 .flatMap(it -> mending.against(state, it).stream())
-                .map(this::lemma)
+                .map(this::mended)
                 .toList();
+    }
+
+    private CandidateLemma mended(CandidateClause conjecture) {
+        CandidateLemma lemma = lemma(conjecture);
+        lemma.families.add(ConjectureFamily.EXCEPTIONS);
+        return lemma;
     }
 
     private List<CandidateClause> conjectures(int point) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.inference.search.ProofGraphNode.Status;
@@ -42,6 +43,7 @@ final class ProofGraph {
     private final LemmaPool pool;
     private final FieldCones cones;
     private final InvariantSearchListener progress;
+    private final LemmaTrace trace;
     private final List<CandidateLemma> properties;
     private final Map<CandidateLemma.AtPoint, List<ProofGraphNode>> nodes = new HashMap<>();
     /** The lemmas of the proofs that are finished. */
@@ -95,7 +97,9 @@ final class ProofGraph {
             SupportingLemmaFinder supporter,
             LemmaPool pool,
             FieldCones cones,
-            InvariantSearchListener progress) {
+            InvariantSearchListener progress,
+            LemmaTrace trace) {
+        this.trace = trace;
         this.goals = goals;
         this.escalation = escalation;
         this.examples = examples;
@@ -167,7 +171,9 @@ final class ProofGraph {
                     closure.goals.size(),
                     "a step of inferring invariants for " + obligation.claim());
             boolean isOverflow = goal.equals(root) && obligation.kind() == Obligation.Kind.IN_RANGE;
-            if (isOverflow ? escalation.proveInRange(goal, likely(goal, closure)) : advance(goal, closure)) {
+            if (isOverflow
+                    ? escalation.proveInRange(goal, likely(goal, closure))
+                    : trace.step(goal, () -> advance(goal, closure))) {
                 continue;
             }
             if (goal.isClaimed() && escalation.readmitsPostponed()) {
@@ -185,7 +191,9 @@ final class ProofGraph {
         } catch (InferenceBudget.BudgetSpentException e) {
             // the proof stands with the lemmas that it has
         }
-        proved.addAll(new Closure(root).lemmas);
+        Set<CandidateLemma.AtPoint> established = new Closure(root).lemmas;
+        proved.addAll(established);
+        established.forEach(lemma -> trace.ended(lemma, Attempt.Result.PROVED));
     }
 
     /** Finds the support of an open goal, or the proof of a supported one; false if the goal has failed. */
@@ -199,6 +207,7 @@ final class ProofGraph {
     private boolean reject(CandidateLemma.AtPoint failed, ProofObligation obligation) {
         CandidateLemma lemma = failed.lemma();
         boolean isRefuted = !isPlausible(failed);
+        trace.ended(failed, isRefuted ? Attempt.Result.REFUTED : Attempt.Result.STUCK);
         progress.givesUpLemma();
         pool.giveUp(failed);
         if (!isRefuted && !goals.points.isGap(failed.point()) && !pool.isBasic(lemma)) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns lemmas into named invariants, and into the statements of a specification. */
 final class SpecStatementWriter {
@@ -72,7 +74,8 @@ final class SpecStatementWriter {
                     all,
                     "spec.afterGoodRound(" + quoted(gap.termination()) + ", " + (gap.link() + 1) + ", " + quoted(name)
                             + ",\n        g -> "
-                            + terms.stream().map(this::conjunct).collect(Collectors.joining(" && ")) + ");"));
+                            + terms.stream().map(this::conjunct).collect(Collectors.joining(" && ")) + ");",
+                    families(lemmas.stream().filter(it -> it.point() == point))));
         });
         return steps;
     }
@@ -101,7 +104,15 @@ final class SpecStatementWriter {
                         .map(java -> "spec.invariant(" + quoted(name) + ",\n        "
                                 + (speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java) + ";")
                         .orElseGet(() -> "// state "
-                                + quoted(property.map(GuidedClaim::name).orElse(name)) + " with spec.invariant"));
+                                + quoted(property.map(GuidedClaim::name).orElse(name)) + " with spec.invariant"),
+                families(readings.stream()));
+    }
+
+    private static List<ConjectureFamily> families(Stream<CandidateLemma.AtPoint> lemmas) {
+        return lemmas.flatMap(it -> it.lemma().families.stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static String quoted(String name) {

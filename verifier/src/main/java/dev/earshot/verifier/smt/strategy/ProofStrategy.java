@@ -18,19 +18,19 @@ import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One way to search for a proof. No strategy can prove what is false, so the table decides only what is found, and how
  * soon.
  *
+ * @param name under which it is traced; it stays when the table changes
  * @param tier whose budget and seed it takes from the settings
  * @param tenths how much of that budget one check may use
  * @hidden
  */
 @Internal
 public record ProofStrategy(
+        String name,
         Stage stage,
         Tier tier,
         ClauseEncoding encoding,
@@ -41,67 +41,67 @@ public record ProofStrategy(
         int tenths) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<ProofStrategy> TABLE = List.of(
-            new ProofStrategy(Stage.FIRST, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("first/senders", Stage.FIRST, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.SEVERAL_ROUNDS_WITH_LIARS),
-            byModels(Stage.FIRST, 6).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
-            new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER)
+            byModels("first/models", Stage.FIRST, 6).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
+            new ProofStrategy("first/large-sets", Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER)
                     .normalised()
                     .with(EncodingFeature.LARGE_SETS),
-            new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("first/large-sets-split", Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .with(EncodingFeature.LARGE_SETS),
-            new ProofStrategy(Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
-            byModels(Stage.SHORT, 3),
-            byModels(Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
-            new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("first/narrow", Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
+            byModels("short/models", Stage.SHORT, 3),
+            byModels("short/models-of-phase", Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
+            new ProofStrategy("short/quorums-normal", Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("short/progressions", Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .with(EncodingFeature.PROGRESSIONS)
                     .taking(4)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.SHORT, SPARSE, Premises.ALL, CaseSplitting.UNGUESSED)
+            new ProofStrategy("short/sparse", Stage.SHORT, SPARSE, Premises.ALL, CaseSplitting.UNGUESSED)
                     .onlyFor(StrategyApplicability.NESTED_COUNTS),
-            new ProofStrategy(Stage.SHORT, LEAN, Premises.ALL, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("short/lean", Stage.SHORT, LEAN, Premises.ALL, CaseSplitting.SPLIT),
+            new ProofStrategy("short/quorums", Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER),
-            new ProofStrategy(Stage.SHORT, NARROW, Premises.NEEDED, CaseSplitting.SPLIT)
+            new ProofStrategy("short/narrow-unsplit", Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER),
+            new ProofStrategy("short/narrow-needed", Stage.SHORT, NARROW, Premises.NEEDED, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.SHORT, SENDERS, Premises.NEEDED, CaseSplitting.SPLIT)
+            new ProofStrategy("short/senders-needed", Stage.SHORT, SENDERS, Premises.NEEDED, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.SHORT, WHOLE, Premises.NEEDED, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.SHORT, LEAN, Premises.NEEDED, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.SHORT, SIDES, Premises.ALL, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.SHORT, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("short/whole-needed", Stage.SHORT, WHOLE, Premises.NEEDED, CaseSplitting.SPLIT),
+            new ProofStrategy("short/lean-needed", Stage.SHORT, LEAN, Premises.NEEDED, CaseSplitting.SPLIT),
+            new ProofStrategy("short/sides", Stage.SHORT, SIDES, Premises.ALL, CaseSplitting.SPLIT),
+            new ProofStrategy("short/subgroups", Stage.SHORT, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .with(EncodingFeature.PROGRESSIONS, EncodingFeature.SUBGROUPS)
                     .onlyFor(StrategyApplicability.POSITIONS),
-            new ProofStrategy(Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("short/double-counting", Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .with(EncodingFeature.DOUBLE_COUNTING)
                     .onlyFor(StrategyApplicability.RELATIONS),
-            new ProofStrategy(Stage.LONG, SHALLOW, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/shallow-positions", Stage.LONG, SHALLOW, Premises.ALL, CaseSplitting.SPLIT)
                     .in(SequentPreprocessing.BY_POSITIONS)
                     .onlyFor(StrategyApplicability.NEIGHBOURS),
-            new ProofStrategy(Stage.LONG, WHOLE, Premises.ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/whole-positions", Stage.LONG, WHOLE, Premises.ALL, CaseSplitting.SPLIT)
                     .in(SequentPreprocessing.BY_POSITIONS)
                     .onlyFor(StrategyApplicability.NEIGHBOURS),
-            new ProofStrategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/narrow", Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/senders", Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/lean", Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            new ProofStrategy("long/whole", Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            new ProofStrategy("long/triples", Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
-            new ProofStrategy(Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/eager", Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            new ProofStrategy("long/quorums", Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
+            new ProofStrategy("long/sides", Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
+            new ProofStrategy("last/rich", Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
 
     /**
      * The short strategies that are worth trying on a composed obligation which inference can cut instead. The others seldom
@@ -116,8 +116,9 @@ public record ProofStrategy(
     }
 
     /** One with the tier's preset, for any sequent as it is. */
-    public ProofStrategy(Stage stage, Tier tier, Premises premises, CaseSplitting cases) {
+    public ProofStrategy(String name, Stage stage, Tier tier, Premises premises, CaseSplitting cases) {
         this(
+                name,
                 stage,
                 tier,
                 preset(tier),
@@ -145,8 +146,8 @@ public record ProofStrategy(
         };
     }
 
-    private static ProofStrategy byModels(Stage stage, int tenths) {
-        return new ProofStrategy(stage, QUORUMS, Premises.ALL, CaseSplitting.BY_SOLVER)
+    private static ProofStrategy byModels(String name, Stage stage, int tenths) {
+        return new ProofStrategy(name, stage, QUORUMS, Premises.ALL, CaseSplitting.BY_SOLVER)
                 .with(EncodingFeature.BY_MODELS)
                 .taking(tenths);
     }
@@ -156,19 +157,19 @@ public record ProofStrategy(
     }
 
     private ProofStrategy with(EncodingFeature... more) {
-        return new ProofStrategy(stage, tier, encoding.with(more), premises, cases, form, scope, tenths);
+        return new ProofStrategy(name, stage, tier, encoding.with(more), premises, cases, form, scope, tenths);
     }
 
     private ProofStrategy in(SequentPreprocessing other) {
-        return new ProofStrategy(stage, tier, encoding, premises, cases, other, scope, tenths);
+        return new ProofStrategy(name, stage, tier, encoding, premises, cases, other, scope, tenths);
     }
 
     private ProofStrategy taking(int other) {
-        return new ProofStrategy(stage, tier, encoding, premises, cases, form, scope, other);
+        return new ProofStrategy(name, stage, tier, encoding, premises, cases, form, scope, other);
     }
 
     private ProofStrategy onlyFor(StrategyApplicability other) {
-        return new ProofStrategy(stage, tier, encoding, premises, cases, form, other, tenths);
+        return new ProofStrategy(name, stage, tier, encoding, premises, cases, form, other, tenths);
     }
 
     /** Whether it adds anything to the others for this sequent. */
@@ -178,11 +179,7 @@ public record ProofStrategy(
 
     @Override
     public String toString() {
-        Stream<EncodingFeature> added =
-                encoding.features().stream().filter(it -> !preset(tier).has(it)).sorted();
-        return Stream.concat(Stream.of(stage, tier, premises, cases, form), added)
-                .map(Object::toString)
-                .collect(Collectors.joining(" "));
+        return name;
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.attempts.ConjectureFamily;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -120,7 +121,8 @@ class ClauseMeaningTest {
                     new Count.Quorum(threshold, Count.Quorum.NONE, counted, counted),
                     new Count.NoQuorum(threshold, counted, counted, counted));
             int[] chosen = {random.nextInt(literals), random.nextInt(literals)};
-            clauses.add(new CandidateClause(chosen, i % 3 == 2 ? List.of() : List.of(counts.get(i % 3))));
+            clauses.add(new CandidateClause(
+                    ConjectureFamily.SEPARATION, chosen, i % 3 == 2 ? List.of() : List.of(counts.get(i % 3))));
         }
         return clauses.stream().filter(it -> it.isAnchored(grammar)).toList();
     }

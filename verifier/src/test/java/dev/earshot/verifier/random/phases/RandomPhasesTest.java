@@ -98,7 +98,7 @@ class RandomPhasesTest {
     private static ProofStrategy briefly(ProofStrategy it) {
         assertThat(it.encoding().has(EncodingFeature.BY_MODELS)).isTrue();
         return new ProofStrategy(
-                it.stage(), it.tier(), it.encoding(), it.premises(), it.cases(), it.form(), it.scope(), 2);
+                it.name(), it.stage(), it.tier(), it.encoding(), it.premises(), it.cases(), it.form(), it.scope(), 2);
     }
 
     private ClassLoader compiled(List<TallyProtocol> protocols) throws IOException {

@@ -1,0 +1,48 @@
+package dev.earshot.verifier.attempts;
+
+import dev.earshot.specs.api.Internal;
+
+/**
+ * Where a lemma of inference comes from. Up to {@link #ELECTIONS}, each is a rule of {@code ConjectureGenerator} or
+ * {@code VoteConjectures} that has about the same name.
+ *
+ * @hidden
+ */
+@Internal
+public enum ConjectureFamily {
+    ORIGINS,
+    ORIGINS_IN_SUBGROUPS,
+    AGREEMENTS,
+    VALUE_QUORUMS,
+    OWNERS,
+    TURNS,
+    CONSEQUENCES,
+    SOURCES,
+    KEYED_LOCKS,
+    ACHIEVEMENTS,
+    LOCKS,
+    LOCKS_WITHOUT_VALUE,
+    LOG_LOCKS,
+    WAYS_TO_DECIDE,
+    OFFER_LOCKS,
+    INSTANCE_LOCKS,
+    BALLOTS,
+    ONE_VALUE,
+    PROMISES,
+    SHARED_VOTES,
+    OFFERS,
+    SOLE_LEADER,
+    FLAG_LOCKS,
+    ELECTIONS,
+    /** A conjecture that was false, with an exception added. */
+    EXCEPTIONS,
+    /** A single fact about one process. */
+    BASICS,
+    /** An implication between two facts about one process. */
+    IMPLICATIONS,
+    /** A clause that was searched to separate the states of runs from a counterexample to induction. */
+    SEPARATION,
+    /** A property of the author's, used as an invariant. */
+    PROPERTIES,
+    LEMMA_FILE
+}
