@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # What plain `earshot verify` proves of untouched drafts, and how long their author waits. Nothing else of a draft is printed.
 # Called by benchmarks/run drafts [SOURCES …]; timing.sh has the settings. SOURCES are Java files, folders or
-# tar archives of them, or names in cli/src/test/drafts/published. Each file has one algorithm, which is named like the file.
+# tar archives of them, origins in corpus/answers.tsv, or drafts of the origin "published".
+# Each file has one algorithm, which is named like the file.
 set -euo pipefail
 # shellcheck source=benchmarks/timing.sh
 . benchmarks/timing.sh
-published=cli/src/test/drafts/published
 reports=target/drafts
-[ $# -ge 1 ] || set -- "$published"
+[ $# -ge 1 ] || set -- published
 
 # Prints the Java files that an argument stands for.
 sources_of() {
@@ -17,10 +17,17 @@ sources_of() {
       folder=$(mktemp -d "$work/archive.XXXXXX")
       tar -xf "$1" -C "$folder"
       ;;
-    *) [ -e "$1" ] || folder=$published/$1.java ;;
   esac
-  [ -e "$folder" ] || { echo "benchmarks/run drafts: there is no file, folder or published draft $1" >&2; exit 3; }
-  find "$folder" -name '*.java' ! -name package-info.java | sort
+  if [ -e "$folder" ]; then
+    find "$folder" -name '*.java' ! -name package-info.java | sort
+  elif ! corpus_sources "$1" | grep . && ! corpus_sources published | grep -F "/$1.java"; then
+    echo "benchmarks/run drafts: there is no file, folder, origin or published draft $1" >&2
+    exit 3
+  fi
+}
+
+class_of() {
+  echo "$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$1")$(basename "$1" .java)"
 }
 
 compiled() {
@@ -68,6 +75,8 @@ mkdir -p "$reports"
 mkfifo "$work/progress"
 for argument; do sources_of "$argument"; done >"$work/sources"
 mapfile -t sources <"$work/sources"
+twice=$(for source in "${sources[@]}"; do class_of "$source"; done | sort | uniq -d | paste -sd ' ' -)
+[ -z "$twice" ] || { echo "benchmarks/run drafts: several files declare $twice; measure them apart" >&2; exit 3; }
 # a draft that does not compile must not keep the others from running
 compiled "${sources[@]}" || for source in "${sources[@]}"; do compiled "$source" || :; done
 prepare 60
@@ -75,7 +84,7 @@ prepare 60
 printf '| draft | safe | complete | CPU until the open goal and a first report, s | CPU until the cross-checked report, s |\n|---|---|---|--:|--:|\n'
 for source in "${sources[@]}"; do
   name=$(basename "$source" .java)
-  class=$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$source")$name
+  class=$(class_of "$source")
   if [ ! -f "$work/classes/${class//.//}.class" ]; then
     printf '| %s | does not compile | no | | |\n' "$name"
     continue

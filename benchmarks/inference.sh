@@ -9,7 +9,6 @@ done
 rows=${*:-$rows}
 # shellcheck source=benchmarks/timing.sh
 . benchmarks/timing.sh
-drafts=cli/src/test/drafts/inference
 libraries=benchmarks/target/classes:$(<benchmarks/target/classpath)
 
 # Runs a command within the limit, until it ends or prints a line that starts with $1.
@@ -41,8 +40,8 @@ for row in $rows; do
   case $row in
     classics) files=("$work"/bare/{OneThirdRule,LastVoting,Paxos,ThreePhaseCommit}.java) ;;
     catalogue) files=("$work"/safety/*.java) ;;
-    drafts) files=("$drafts"/correct/*.java) ;;
-    broken) files=("$drafts"/broken/*.java) ;;
+    drafts) mapfile -t files < <(corpus_sources short) ;;
+    broken) mapfile -t files < <(corpus_sources short-broken) ;;
   esac
   javac -encoding UTF-8 -g -proc:none -cp "$libraries" -d "$work/$row" "${files[@]}"
   for file in "${files[@]}"; do

@@ -34,6 +34,11 @@ prepare() {
   "$this" list >/dev/null
 }
 
+# Prints the sources of the corpus that have the origin $1.
+corpus_sources() {
+  awk -F '\t' -v origin="$1" '$2 == origin { print "corpus/" $1 ".java" }' corpus/answers.tsv
+}
+
 # Prints a row of a table: these cells, and the CPU seconds of the last command.
 print_row() {
   printf '| %s | %.1f |\n' "$1" "$cpu"

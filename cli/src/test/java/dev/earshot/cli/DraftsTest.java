@@ -2,13 +2,13 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.corpus.CorpusSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,23 +36,21 @@ class DraftsTest {
     void drafts_run_are_read_and_are_explored() throws IOException {
         List<String> unread = new ArrayList<>();
 
-        try (Stream<Path> files = Files.list(Repository.root().resolve("cli/src/test/drafts/measured"))) {
-            for (Path file : files.sorted().toList()) {
-                String name = file.getFileName().toString().replace(".java", "");
-                String draft = name + PARAMETERS.getOrDefault(name, "") + " --classpath "
-                        + folder.relativize(Javac.compiled(folder, name, Files.readString(file)));
+        for (Path file : CorpusSources.ofOrigin("first-drafts").values()) {
+            String name = file.getFileName().toString().replace(".java", "");
+            String draft = name + PARAMETERS.getOrDefault(name, "") + " --classpath "
+                    + folder.relativize(Javac.compiled(folder, name, Files.readString(file)));
 
-                assertThat(ask("simulate --n 3 --synchronous " + draft).out())
+            assertThat(ask("simulate --n 3 --synchronous " + draft).out())
+                    .as(name)
+                    .contains("RESULT runs=1 ");
+            if (ask("show " + draft).exit() != 0) {
+                unread.add(name);
+            }
+            if (!UNFINISHED.contains(name)) {
+                assertThat(ask("explore --n 3 " + draft).out())
                         .as(name)
-                        .contains("RESULT runs=1 ");
-                if (ask("show " + draft).exit() != 0) {
-                    unread.add(name);
-                }
-                if (!UNFINISHED.contains(name)) {
-                    assertThat(ask("explore --n 3 " + draft).out())
-                            .as(name)
-                            .contains("not_refuted=0 refuted=0", "undecided=0");
-                }
+                        .contains("not_refuted=0 refuted=0", "undecided=0");
             }
         }
 
@@ -63,7 +61,7 @@ class DraftsTest {
     @ParameterizedTest
     @ValueSource(strings = {"CatchUpPaxos", "AnnouncingOneThird", "SmallWritePaxos", "IteratedBosco"})
     void drafts_of_published_algorithms_are_proved_without_an_invariant(String name) throws IOException {
-        String source = Files.readString(Repository.root().resolve("cli/src/test/drafts/published/" + name + ".java"));
+        String source = Files.readString(CorpusSources.ofOrigin("published").get(name));
         Path classes = folder.relativize(Javac.compiled(folder, "published." + name, source));
 
         Ran verified = ask("verify published." + name + " --no-cache --classpath " + classes);

@@ -1,0 +1,124 @@
+package safety;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.CoordinatedProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Paxos for one slot of a log: the first coordinator proposes at once, since nothing can have been accepted before, and
+ * each later one proposes the most recently accepted value that a majority knows.
+ *
+ * <p>Safe under any heard-of sets. Live in a phase whose coordinator hears of a majority in the first round, in which the
+ * first coordinator needs to hear of nobody, and is heard by all in the second, if all hear of a majority in the third. So
+ * the first phase takes two message delays. It tolerates f &lt; n/2 crashes.
+ *
+ * <p>Source: L. Lamport, "Paxos made simple", ACM SIGACT News 32(4), 2001, sections 2 and 3: Collect is phase 1 there,
+ * Propose 2a, and Accept 2b. Phases count from 0 here, so a timestamp is the phase plus one, and 0 says that nothing was
+ * accepted.
+ *
+ * @param <V> the values
+ */
+public final class Paxos<V> extends CoordinatedProcess<V, V> {
+    /** What a process has accepted, if anything, and when. */
+    record Accepted<V>(Optional<V> value, int ts) {}
+
+    V mine;
+    Optional<V> accepted = Optional.empty();
+    int ts;
+    Optional<V> proposal = Optional.empty();
+
+    @Override
+    protected void init(V input) {
+        mine = input;
+    }
+
+    @Override
+    protected List<Round<?>> rounds() {
+        return List.of(new Collect(), new Propose(), new Accept());
+    }
+
+    /** The coordinator picks a most recent value of a majority, or its own if none has one, as in the first phase. */
+    final class Collect extends ToCoordinator<Accepted<V>> {
+        @Override
+        public void send(Outbox<Accepted<V>> out) {
+            if (phase() > 0) {
+                out.send(coord(), new Accepted<>(accepted, ts));
+            }
+        }
+
+        @Override
+        public void update(Mailbox<Accepted<V>> in) {
+            if (id() != coord()) {
+                return;
+            }
+            if (phase() == 0) {
+                proposal = Optional.of(mine);
+            } else if (in.isMajority()) {
+                proposal = Optional.of(in.maxBy(Accepted::ts).value().orElse(mine));
+            }
+        }
+
+        @Override
+        public boolean enough(Mailbox<Accepted<V>> in) {
+            return phase() == 0 || super.enough(in);
+        }
+    }
+
+    /** The coordinator announces its proposal; who hears it accepts it, with the timestamp of this phase. */
+    final class Propose extends FromCoordinator<V> {
+        @Override
+        public void send(Outbox<V> out) {
+            if (proposal.isPresent()) {
+                out.broadcast(proposal.get());
+            }
+        }
+
+        @Override
+        public void update(Mailbox<V> in) {
+            if (in.has(coord())) {
+                accepted = Optional.of(in.from(coord()));
+                ts = phase() + 1;
+            }
+            proposal = Optional.empty();
+        }
+    }
+
+    /** Who accepted it says so to all; who hears a majority say so decides. */
+    final class Accept extends Round<V> {
+        @Override
+        public void send(Outbox<V> out) {
+            if (ts == phase() + 1) {
+                out.broadcast(accepted.get());
+            }
+        }
+
+        @Override
+        public void update(Mailbox<V> in) {
+            if (in.isMajority()) {
+                decide(in.any());
+            }
+        }
+
+        @Override
+        public boolean enough(Mailbox<V> in) {
+            return in.isMajority();
+        }
+    }
+
+    static final class Claims<V> implements Specification<Paxos<V>> {
+        @Override
+        public void specify(Spec<Paxos<V>> spec) {
+            spec.invariant("validity", Consensus.validity(p -> p.mine));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+            spec.reachable("one decides before another", Consensus.someDecided());
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package safety;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Consensus in two rounds per phase: vote for a value when all heard hold it, decide when all heard vote for it.
+ *
+ * <p>Safe as long as any two processes hear of a common one in every round; a process that waits for a majority sees to
+ * that. Live once all hear of the same processes in the first round of a phase: they decide in the next phase at the
+ * latest. It tolerates f &lt; n/2 crashes.
+ *
+ * <p>Source: B. Charron-Bost, A. Schiper, "The Heard-Of model: computing in distributed systems with benign faults",
+ * Distributed Computing 22(1), 2009, algorithm 2 (UniformVoting). The paper's vote of "?" is an empty one.
+ *
+ * <p>A majority heard is needed before a round may close, but it is no reason to close it: what makes all decide is a
+ * round in which all hear of the same processes, so a round stays open until all are heard or its time is over.
+ *
+ * @param <V> the values; of several the smallest is adopted
+ */
+public final class UniformVoting<V extends Comparable<V>> extends DecidingProcess<V, V> {
+    /** A value and a vote, if there is one. */
+    record Ballot<V>(V x, Optional<V> vote) {}
+
+    V x;
+    Optional<V> vote = Optional.empty();
+
+    @Override
+    protected void init(V input) {
+        x = input;
+    }
+
+    @Override
+    protected List<Round<?>> rounds() {
+        return List.of(new Vote(), new Decide());
+    }
+
+    /** Adopts the smallest value heard, and votes for it if there is no other. */
+    final class Vote extends Round<V> {
+        @Override
+        public void send(Outbox<V> out) {
+            out.broadcast(x);
+        }
+
+        @Override
+        public void update(Mailbox<V> in) {
+            x = in.min();
+            if (in.forAll(v -> v.equals(x))) {
+                vote = Optional.of(x);
+            }
+        }
+    }
+
+    /** Adopts a vote if one is heard, and decides if nothing else is heard. */
+    final class Decide extends Round<Ballot<V>> {
+        @Override
+        public void send(Outbox<Ballot<V>> out) {
+            out.broadcast(new Ballot<>(x, vote));
+        }
+
+        @Override
+        public void update(Mailbox<Ballot<V>> in) {
+            vote = Optional.empty();
+            if (!in.exists(b -> b.vote().isPresent())) {
+                x = in.min(Ballot::x);
+                return;
+            }
+            x = in.any(b -> b.vote().isPresent()).vote().get();
+            if (in.forAll(b -> b.vote().equals(Optional.of(x)))) {
+                decide(x);
+            }
+        }
+    }
+
+    static final class Claims<V extends Comparable<V>> implements Specification<UniformVoting<V>> {
+        @Override
+        public void specify(Spec<UniformVoting<V>> spec) {
+            spec.assume(PerRound.noSplit());
+            spec.enforce("a majority is heard", (p, heard) -> 2 * heard > p.n());
+            Consensus.claim(spec, p -> p.x);
+            spec.reachable("one decides before another", Consensus.someDecided());
+        }
+    }
+}
