@@ -24,6 +24,8 @@ open module dev.earshot.specs {
     exports dev.earshot.specs.account to
             dev.earshot.cli,
             dev.earshot.verifier;
+    exports dev.earshot.specs.copies to
+            dev.earshot.verifier;
     exports dev.earshot.specs.diagram to
             dev.earshot.cli,
             dev.earshot.verifier;

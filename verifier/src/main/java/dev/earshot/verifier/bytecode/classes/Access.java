@@ -19,7 +19,7 @@ public final class Access {
      * before: methods stay as they are, and which field an instruction means does not depend on who may see it.
      */
     public static byte[] withinPackage(Class<?> type) {
-        ClassNode node = ClassCopies.parsed(type);
+        ClassNode node = ClassFiles.withFrames(type);
         node.fields.forEach(field -> field.access &= ~Opcodes.ACC_PRIVATE);
         node.innerClasses.forEach(inner -> inner.access &= ~Opcodes.ACC_PRIVATE);
         ClassWriter writer = new ClassWriter(0);

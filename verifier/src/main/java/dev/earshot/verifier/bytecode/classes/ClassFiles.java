@@ -92,6 +92,13 @@ public final class ClassFiles {
         }
     }
 
+    /** The class file with its frames, to be changed and written again. */
+    public static ClassNode withFrames(Class<?> type) {
+        return parse(type, 0)
+                .orElseThrow(
+                        () -> new IllegalStateException("the class file of " + type.getName() + " cannot be read"));
+    }
+
     static Optional<ClassNode> parse(Class<?> type, int options) {
         String resource = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
         boolean hasFile = !type.isArray() && !type.isPrimitive() && !type.isHidden();

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import java.util.HashMap;
@@ -47,7 +46,7 @@ final class CalledMethods {
     /** The method with this name and descriptor in the class of this internal name. */
     Code declared(String owner, String method) {
         Class<?> type = ClassFiles.load(owner, process);
-        ClassNode file = files.computeIfAbsent(type, ClassCopies::parsed);
+        ClassNode file = files.computeIfAbsent(type, ClassFiles::withFrames);
         return file.methods.stream()
                 .filter(each -> method.equals(each.name + each.desc))
                 .map(each -> new Code(type, file, each))
@@ -99,7 +98,7 @@ final class CalledMethods {
                 || type.getName().startsWith(Spec.class.getPackageName() + ".")) {
             return Stream.empty();
         }
-        ClassNode file = files.computeIfAbsent(type, ClassCopies::parsed);
+        ClassNode file = files.computeIfAbsent(type, ClassFiles::withFrames);
         return Stream.concat(
                 file.methods.stream().map(method -> new Code(type, file, method)),
                 Stream.concat(

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode.guards;
 
+import dev.earshot.specs.copies.ClassCopies;
 import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Instruction;

@@ -2,7 +2,8 @@ package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
+import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import dev.earshot.verifier.bytecode.guards.Guard.Edit;
 import java.lang.reflect.Field;
@@ -246,7 +247,7 @@ record MethodGuards(Class<?> process, Code code, boolean isShared) {
             AbstractInsnNode instruction,
             BiFunction<ClassNode, AbstractInsnNode, List<AbstractInsnNode>> instead) {
         return new Edit(text, () -> {
-            ClassNode file = ClassCopies.parsed(code.owner());
+            ClassNode file = ClassFiles.withFrames(code.owner());
             InsnList copy = file.methods.get(code.file().methods.indexOf(code.method())).instructions;
             AbstractInsnNode old = copy.get(code.method().instructions.indexOf(instruction));
             instead.apply(file, old).forEach(each -> copy.insertBefore(old, each));

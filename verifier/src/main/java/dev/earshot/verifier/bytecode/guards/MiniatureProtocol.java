@@ -1,8 +1,9 @@
 package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.copies.ClassCopies;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Instruction;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Outcome;
@@ -124,7 +125,7 @@ public final class MiniatureProtocol {
         probes.addTo(code, trace.outcomes());
         Map<String, byte[]> probed = code.written();
         ClassWriter calls = new ClassWriter(0);
-        ClassCopies.parsed(ProbeCalls.class).accept(calls);
+        ClassFiles.withFrames(ProbeCalls.class).accept(calls);
         read.put(ClassCopies.fileOf(ProbeCalls.class.getName()), calls.toByteArray());
 
         ClassLoader loader = new ClassCopies(

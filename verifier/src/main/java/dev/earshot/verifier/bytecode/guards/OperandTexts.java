@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.guards;
 
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -114,7 +113,7 @@ final class OperandTexts {
         if (!call.name.startsWith("access$")) {
             return call;
         }
-        return ClassCopies.parsed(ClassFiles.load(call.owner, owner)).methods.stream()
+        return ClassFiles.withFrames(ClassFiles.load(call.owner, owner)).methods.stream()
                 .filter(each -> each.name.equals(call.name))
                 .flatMap(each -> Stream.of(each.instructions.toArray()))
                 .filter(MethodInsnNode.class::isInstance)

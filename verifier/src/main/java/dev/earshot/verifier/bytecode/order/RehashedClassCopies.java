@@ -1,7 +1,8 @@
 package dev.earshot.verifier.bytecode.order;
 
+import dev.earshot.specs.copies.ClassCopies;
 import dev.earshot.specs.values.SetOfOrder;
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class RehashedClassCopies {
     static Class<?> of(Class<?> process, List<Class<?>> classes, boolean descending) throws ClassNotFoundException {
         Map<String, byte[]> files = new HashMap<>();
         for (Class<?> type : classes) {
-            ClassNode node = ClassCopies.parsed(type);
+            ClassNode node = ClassFiles.withFrames(type);
             for (MethodNode method : node.methods) {
                 for (AbstractInsnNode instruction : method.instructions.toArray()) {
                     if (instruction instanceof MethodInsnNode call && mayBeSeeded(call)) {

@@ -1,22 +1,18 @@
-package dev.earshot.verifier.bytecode.classes;
+package dev.earshot.specs.copies;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.api.Internal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.util.Map;
 import java.util.function.BiFunction;
-import org.objectweb.asm.tree.ClassNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads all classes anew but those of the JDK and of the model: a package is one only within one loader. Whoever reads
  * the class file of a copy gets the one that runs, without its probes.
- *
- * @hidden
  */
-@Internal
 public final class ClassCopies extends ClassLoader {
     private final Map<String, byte[]> files;
     private final BiFunction<String, byte[], byte[]> probing;
@@ -39,15 +35,8 @@ public final class ClassCopies extends ClassLoader {
         return className.replace('.', '/') + ".class";
     }
 
-    /** The class file with its frames, to be changed and written again. */
-    public static ClassNode parsed(Class<?> type) {
-        return ClassFiles.parse(type, 0)
-                .orElseThrow(
-                        () -> new IllegalStateException("the class file of " + type.getName() + " cannot be read"));
-    }
-
     @Override
-    public InputStream getResourceAsStream(String name) {
+    public @Nullable InputStream getResourceAsStream(String name) {
         return files.containsKey(name)
                 ? new ByteArrayInputStream(files.get(name))
                 : getParent().getResourceAsStream(name);
@@ -63,6 +52,9 @@ public final class ClassCopies extends ClassLoader {
             return super.loadClass(name, resolve);
         }
         try (InputStream in = getResourceAsStream(fileOf(name))) {
+            if (in == null) {
+                throw new ClassNotFoundException(name);
+            }
             byte[] bytes = probing.apply(fileOf(name), in.readAllBytes());
             return defineClass(name, bytes, 0, bytes.length);
         } catch (IOException e) {

@@ -1,11 +1,10 @@
-package dev.earshot.verifier.bytecode.tracing;
+package dev.earshot.specs.copies;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.specs.types.RecordReflection;
 import dev.earshot.specs.values.CompositeValues;
-import dev.earshot.verifier.bytecode.classes.ClassCopies;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Copies objects into the classes of another loader. An object that leads to no copied class is its own copy. Whatever
  * cannot be copied exactly is refused with an {@link IllegalArgumentException}.
  */
-final class ObjectCopies {
+public final class ObjectCopies {
     private static final Object[] NO_PARTS = {};
 
     private final ClassLoader originals;
@@ -42,13 +41,13 @@ final class ObjectCopies {
 
     private record FieldPair(Field original, Field copy) {}
 
-    ObjectCopies(ClassLoader originals, ClassLoader copies) {
+    public ObjectCopies(ClassLoader originals, ClassLoader copies) {
         this.originals = originals;
         this.copies = copies;
     }
 
     /** The copy of a class; the class itself if it is of the JDK or of the model. */
-    Class<?> of(Class<?> type) {
+    public Class<?> of(Class<?> type) {
         if (type.isArray()) {
             return of(type.getComponentType()).arrayType();
         }
@@ -69,7 +68,7 @@ final class ObjectCopies {
     }
 
     /** The copy of an object and of all that it leads to. */
-    Object copy(Object original) {
+    public Object copy(Object original) {
         return Objects.requireNonNull(new Walk().copy(original));
     }
 
