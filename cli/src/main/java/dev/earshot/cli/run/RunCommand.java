@@ -217,6 +217,7 @@ public final class RunCommand extends Question {
 
     /** Executes what was recorded once more, in lock-step: only what was executed there is shown. */
     private <P extends RoundProcess<?, ?>> Answer answer(Console console, Protocol<P> algorithm, RunAnswer<P> ran) {
+        ToldResultsGap.note(console, algorithm);
         Optional<RunRecord> first = ran.tally().first().flatMap(Decisions::record);
         Optional<Trace> trace = ran.tally()
                 .broken()

@@ -148,6 +148,7 @@ public final class SampleCommand extends Question implements Shardable {
                 : sample(console, algorithm, sampler, runs);
         Optional<Sample> steered =
                 sample.failure().isPresent() ? Optional.empty() : Optional.of(steered(algorithm, sampler));
+        ToldResultsGap.note(console, algorithm);
         return answer(console, algorithm, predicate, sample, steered);
     }
 

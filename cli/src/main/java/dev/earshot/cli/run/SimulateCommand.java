@@ -240,6 +240,7 @@ public final class SimulateCommand extends Question implements Shardable {
     /** Executes what was recorded once more, in lock-step: only what was executed there is shown. */
     private <P extends RoundProcess<?, ?>> Answer answer(Console console, Setting setting, Simulated<P> all) {
         Protocol<P> algorithm = all.protocol();
+        ToldResultsGap.note(console, algorithm);
         SimulateAnswer<P> found = new SimulateAnswer<>(all, setting, whyUndecided(setting, all));
         RunRecord record = all.first().episode().record();
         Optional<SingleInstance<P>> failing = all.failing();

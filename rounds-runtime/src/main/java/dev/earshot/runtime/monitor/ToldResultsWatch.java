@@ -10,7 +10,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
-import dev.earshot.specs.lockstep.ToldResults;
+import dev.earshot.specs.lockstep.ToldRunWatch;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class ToldResultsWatch {
                 .filter(it -> computed.stream().noneMatch(value -> Content.same(value, it.getValue())))
                 .findFirst()
                 .map(it -> forged(protocol, schedule, it.getKey(), it.getValue()))
-                .or(() -> ToldResults.refuting(protocol, schedule, unjudged));
+                .or(() -> ToldRunWatch.refuting(protocol, schedule, unjudged));
     }
 
     private static <P extends RoundProcess<?, ?>> Trace forged(

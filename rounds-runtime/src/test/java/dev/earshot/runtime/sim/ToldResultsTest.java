@@ -19,10 +19,14 @@ import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -106,6 +110,85 @@ class ToldResultsTest {
         assertThat(run(protocol, List.of(5000, 5000, 5000, 1), faults).broken())
                 .map(it -> it.violation().claim())
                 .contains(LIMIT);
+    }
+
+    /** Puts out 5 once it has heard another, if its limit allows that. It has given up after five rounds. */
+    static final class Bidder extends RoundProcess<Integer, Integer> {
+        int limit;
+        boolean done;
+        boolean hasGivenUp;
+
+        @Override
+        protected void init(Integer input) {
+            limit = input;
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return done && limit >= 5 ? Optional.of(5) : Optional.empty();
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Bid());
+        }
+
+        final class Bid extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(limit);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                done |= in.size() > 1 && !hasGivenUp;
+                hasGivenUp = phase() >= 4;
+            }
+        }
+    }
+
+    private static Protocol<Bidder> bidder(Specification<Bidder> claim) {
+        return Protocol.of(Bidder::new, spec -> {
+            claim.specify(spec);
+            spec.allowTelling();
+        });
+    }
+
+    @Test
+    void a_told_result_shows_in_the_output_that_the_author_has_written_and_in_no_field() {
+        Protocol<Bidder> ofOutput = bidder(spec ->
+                spec.invariant(LIMIT, g -> g.forAll(p -> p.output().orElse(0) <= p.limit)));
+        Protocol<Bidder> ofFields = bidder(spec -> spec.invariant("one is poor", g -> g.exists(p -> p.limit < 5)));
+
+        assertThat(run(ofOutput, LOW_LIMIT, network(0)).broken())
+                .map(it -> it.violation().falsePart())
+                .contains("false once p3 is told the result 5");
+        Episode<?> kept = run(ofFields, LOW_LIMIT, network(0));
+        assertThat(kept.result(3)).map(Episode.Result::value).contains(5);
+        assertThat(kept.broken()).isEmpty();
+    }
+
+    /** p3 is cut off for so long, and is then told. */
+    private static Episode<?> toldAfter(long nanos, List<Integer> inputs) {
+        Protocol<Bidder> protocol = bidder(spec -> spec.step(
+                "who has given up gets nothing",
+                (before, after) -> before.forAll(p -> !p.hasGivenUp
+                        || p.output().isPresent()
+                        || after.at(p).output().isEmpty())));
+        Faults faults = network(0).isolate(4, Pid.of(3));
+        Simulation<Bidder> simulation = new Simulation<>(protocol, 4, POLICY, faults, 0);
+        simulation.at(nanos, faults::join);
+        Episode<?> episode = run(simulation, protocol, inputs, 200 * SECOND);
+        assertThat(episode.result(3).orElseThrow().learnedFrom()).isNotNegative();
+        return episode;
+    }
+
+    @Test
+    void the_monitor_judges_a_result_in_the_round_in_which_it_was_told() {
+        assertThat(toldAfter(60 * SECOND, List.of(5, 5, 5, 5)).broken())
+                .map(it -> it.violation().claim())
+                .contains("who has given up gets nothing");
+        assertThat(toldAfter(0, LOW_LIMIT).broken()).isEmpty();
     }
 
     @Test

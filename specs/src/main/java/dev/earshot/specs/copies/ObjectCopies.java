@@ -5,6 +5,9 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.specs.types.RecordReflection;
 import dev.earshot.specs.values.CompositeValues;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -99,6 +102,26 @@ public final class ObjectCopies {
         }
     }
 
+    /** An empty {@code EnumSet} or {@code EnumMap} like this one, for the copy of its enum. */
+    @SuppressWarnings({"rawtypes", "unchecked"})
+    private Object emptyOfEnum(Object container) {
+        // an empty one has no constant to ask, but its serial form names the enum
+        List<Class> named = new ArrayList<>();
+        try (ObjectOutputStream form = new ObjectOutputStream(OutputStream.nullOutputStream()) {
+            @Override
+            protected void annotateClass(Class<?> type) {
+                if (type.isEnum()) {
+                    named.add(of(type));
+                }
+            }
+        }) {
+            form.writeObject(CompositeValues.like(container, NO_PARTS));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the enum of " + container + " is not known", e);
+        }
+        return container instanceof EnumSet ? EnumSet.noneOf(named.get(0)) : new EnumMap(named.get(0));
+    }
+
     /** One copy, in which aliases stay aliases. */
     @SuppressWarnings("ReferenceEquality")
     private final class Walk {
@@ -163,28 +186,18 @@ public final class ObjectCopies {
             if (value instanceof Optional<?> option) {
                 return option.map(this::copy);
             }
-            if (value instanceof List<?> list && !areTheirOwnCopies(list)) {
-                List<@Nullable Object> parts = Arrays.asList(all(list.toArray()));
-                if (list.getClass() == ArrayList.class) {
-                    return new ArrayList<>(parts);
-                }
-                require(!CompositeValues.canChange(list) || List.copyOf(list) == list, value);
-                return List.copyOf(parts);
+            if (value instanceof EnumSet<?> || value instanceof EnumMap<?, ?>) {
+                return CompositeValues.like(emptyOfEnum(value), all(CompositeValues.of(value)));
             }
-            // these hold a class or a comparator besides their elements
-            require(
-                    !(value instanceof EnumSet<?>
-                            || value instanceof EnumMap<?, ?>
-                            || value instanceof PriorityQueue<?>),
-                    value);
-            if (value instanceof Map<?, ?> map) {
-                require(areTheirOwnCopies(map.keySet()) && areTheirOwnCopies(map.values()), value);
-                require(!(map instanceof SortedMap<?, ?> sorted) || sorted.comparator() == null, value);
-            } else if (value instanceof Collection<?> elements) {
-                require(areTheirOwnCopies(elements), value);
-                require(!(elements instanceof SortedSet<?> sorted) || sorted.comparator() == null, value);
-            }
-            return value;
+            // these hold a comparator besides their elements
+            require(!(value instanceof PriorityQueue<?> queue) || queue.comparator() == null, value);
+            require(!(value instanceof SortedMap<?, ?> sorted) || sorted.comparator() == null, value);
+            require(!(value instanceof SortedSet<?> sorted) || sorted.comparator() == null, value);
+            boolean isOwnCopy = value instanceof Map<?, ?> map
+                    ? areTheirOwnCopies(map.keySet()) && areTheirOwnCopies(map.values())
+                    : !(value instanceof Collection<?> elements) || areTheirOwnCopies(elements);
+            require(isOwnCopy || CompositeValues.isComposite(value), value);
+            return isOwnCopy ? value : CompositeValues.like(value, all(CompositeValues.of(value)));
         }
 
         private Object object(Object value) throws IllegalAccessException {

@@ -33,11 +33,13 @@ public final class ConstantPool {
     private final String superclass;
     private final Set<String> interfaces = new HashSet<>();
     private final byte[] members;
+    private final int end;
 
     /** A field or method, by the indices of its entries. */
     private record Reference(int index, boolean isField, int owner, int nameAndType) {}
 
     private ConstantPool(DataInputStream in) throws IOException {
+        int length = in.available();
         in.skipBytes(8);
         int count = in.readUnsignedShort();
         texts = new String[count];
@@ -62,6 +64,7 @@ public final class ConstantPool {
                 i += tag == 5 || tag == 6 ? 1 : 0;
             }
         }
+        end = length - in.available();
         in.skipBytes(2);
         own = className(in.readUnsignedShort());
         int above = in.readUnsignedShort();
@@ -89,6 +92,16 @@ public final class ConstantPool {
             throw new IOException("entry " + index + " of the constant pool is not a class");
         }
         return texts[classes[index]];
+    }
+
+    /** The offset in the file at which the pool ends. */
+    public int end() {
+        return end;
+    }
+
+    /** The text with this index in the pool. */
+    public String text(int index) {
+        return texts[index];
     }
 
     /** The superclass; empty for {@code Object}. */

@@ -33,6 +33,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
     private final boolean goesOn;
 
     private final Map<String, Span> completed = new LinkedHashMap<>();
+    private final List<GoodPhases<P>> justEnded = new ArrayList<>();
     private List<Under<P>> underWay = new ArrayList<>();
 
     /** Watches every termination claim of the algorithm's specification. */
@@ -125,6 +126,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
         List<Under<P>> begun = underWay;
         // where a claim throws, no good phases stay under way
         underWay = List.of();
+        justEnded.clear();
         List<Under<P>> still = new ArrayList<>();
         Optional<Violation> first = Optional.empty();
         if (!begun.isEmpty() && assumed(protocol.spec().assumptions(), run)) {
@@ -143,6 +145,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
                     still.add(new Under<>(it.phases(), it.links(), it.began(), it.next() + 1));
                 } else {
                     completed.putIfAbsent(it.phases().name(), new Span(it.began(), run.round() - 1));
+                    justEnded.add(it.phases());
                 }
             }
         }
@@ -216,6 +219,11 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
     /** The terminations whose good phases were seen from start to goal. */
     public Set<String> completed() {
         return Set.copyOf(completed.keySet());
+    }
+
+    /** The terminations whose good phases have reached their goal in the last round. */
+    List<GoodPhases<P>> justEnded() {
+        return justEnded;
     }
 
     /** The first good phases of this termination that were seen from start to goal. */

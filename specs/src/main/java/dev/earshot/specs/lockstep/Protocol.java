@@ -72,6 +72,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Spec<P> spec;
     private final boolean altered;
     private final Telling<P> telling;
+    private final Supplier<Optional<Protocol<P>>> shipped;
     final TypeResolver scope;
     final SequencePart whole;
     /** None, or the two of a sequence. */
@@ -94,6 +95,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     /**
      * @param within the scope of a part; else null
      * @param known what a sequence has of its parts, if the specification itself includes what it wants of that; else null
+     * @param shipped the algorithm with the specification of its class; null if this is it
      */
     @SuppressWarnings("unchecked")
     private Protocol(
@@ -101,8 +103,10 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             Optional<Specification<? super P>> specification,
             boolean isFixed,
             TypeResolver within,
-            List<LiftedSpec<P>> known) {
+            List<LiftedSpec<P>> known,
+            Supplier<Optional<Protocol<P>>> shipped) {
         this.maker = maker;
+        this.shipped = shipped == null ? () -> Optional.of(this) : shipped;
         P sample = maker.get();
         if (sample == null || sample == maker.get()) {
             throw new ProtocolException("the supplier of processes gives "
@@ -146,7 +150,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             }
         }
         spec.terminations().forEach(GoodPhases::links);
-        this.telling = new Telling<>(this);
+        this.telling = new Telling<>(this, this.shipped);
     }
 
     private Protocol<?> part(SequenceSide side) {
@@ -157,7 +161,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
                     + ", and is declared as " + declared + "; declare its own class");
         }
         return new Protocol<RoundProcess<?, ?>>(
-                () -> side.of(maker.get()), Optional.empty(), false, TypeResolver.of(declared), null);
+                () -> side.of(maker.get()), Optional.empty(), false, TypeResolver.of(declared), null, null);
     }
 
     /** States what the parts do, if they fit together. */
@@ -197,18 +201,21 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * @throws ProtocolException if the class breaks a rule of the model, or has claims that this specification leaves out
      */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(Supplier<P> maker) {
-        return linked(maker, Optional.empty());
+        return linked(maker, Optional.empty(), null);
     }
 
     /** The same with a given specification. */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(
             Supplier<P> maker, Specification<? super P> specification) {
-        return linked(maker, Optional.of(specification));
+        return linked(maker, Optional.of(specification), new ShippedProtocol<>(maker));
     }
 
     private static <P extends RoundProcess<?, ?>> Protocol<P> linked(
-            Supplier<P> maker, Optional<Specification<? super P>> specification) {
-        return LinkageErrorAdvice.linked("the protocol", () -> new Protocol<>(maker, specification, false, null, null));
+            Supplier<P> maker,
+            Optional<Specification<? super P>> specification,
+            Supplier<Optional<Protocol<P>>> shipped) {
+        return LinkageErrorAdvice.linked(
+                "the protocol", () -> new Protocol<>(maker, specification, false, null, null, shipped));
     }
 
     /**
@@ -234,9 +241,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         Supplier<RoundProcess<?, ?>> other = maker(type, values);
         Supplier<P> typed = constants().isStandard() ? () -> type.cast(other.get()) : ownMaker(values);
         if (parts.isEmpty()) {
-            return of(typed, same());
+            return linked(typed, Optional.of(same()), shipped);
         }
-        Protocol<P> alike = new Protocol<>(typed, Optional.of(same()), false, scope, inherited);
+        Protocol<P> alike = new Protocol<>(typed, Optional.of(same()), false, scope, inherited, shipped);
         if (alike.whole.equals(whole)) {
             return alike;
         }
@@ -245,7 +252,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException("the parameters " + values + " move the handover of " + name()
                     + "; set them before you change its claims");
         }
-        return linked(typed, authored);
+        return linked(typed, authored, shipped);
     }
 
     /** Only the supplier can make a process with its constants, and only for the parameters that it gives. */
@@ -271,7 +278,17 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /** The same algorithm with other claims; {@link Spec#include} copies those that you want to keep. */
     public Protocol<P> withClaims(Specification<P> specification) {
-        return new Protocol<>(maker, Optional.of(specification), parameters.isEmpty(), scope, inherited);
+        return new Protocol<>(maker, Optional.of(specification), parameters.isEmpty(), scope, inherited, shipped);
+    }
+
+    /**
+     * The same as {@link #withClaims}, as if the author had written these claims into the class.
+     *
+     * @hidden
+     */
+    @Internal
+    public Protocol<P> withOwnClaims(Specification<P> specification) {
+        return new Protocol<>(maker, Optional.of(specification), parameters.isEmpty(), scope, inherited, null);
     }
 
     /**
@@ -279,7 +296,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * by them.
      */
     public Protocol<P> fixed() {
-        return new Protocol<>(maker, Optional.of(same()), true, scope, inherited);
+        return new Protocol<>(maker, Optional.of(same()), true, scope, inherited, shipped);
     }
 
     private Specification<P> same() {

@@ -2,6 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
@@ -91,6 +92,17 @@ public record Schedule(
     @Internal
     public Schedule unobserved() {
         return withRounds(rounds.stream().map(HeardOfSets::unobserved).toList());
+    }
+
+    /**
+     * The same schedule as an observed one, in which no process stops. Results may be told at the end of such a run.
+     *
+     * @hidden
+     */
+    @Internal
+    public Schedule observed() {
+        return withRounds(
+                rounds.stream().map(sets -> sets.observed(PidSet.empty())).toList());
     }
 
     /** The same schedule cut after some rounds. */

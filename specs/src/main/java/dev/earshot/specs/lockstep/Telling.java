@@ -13,8 +13,15 @@ import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.TellingStatement;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.parts.SequenceSide;
+import dev.earshot.specs.sequence.Sequence;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The author has allowed it, or else {@link TellingProbe} finds no claim that a told result breaks.
  * </ol>
  *
- * <p>The probe only chooses a default, and is not trusted: where results are told, the verifier proves each claim of
- * them too, and the monitor judges them.
+ * <p>The probe only chooses a default, and is not trusted: where results {@linkplain #mayHappen may be told}, every
+ * engine judges the claims on {@link ToldResults} too.
  *
  * @param <P> the processes
  * @hidden
@@ -50,6 +57,7 @@ public final class Telling<P extends RoundProcess<?, ?>> {
     private record Probed(Optional<Harm> harm) {}
 
     private final Protocol<P> protocol;
+    private final Supplier<Optional<Protocol<P>>> shipped;
     private final Spec<P> spec;
     private final List<IntTerm<P>> liarBounds;
     private final boolean isPossible;
@@ -58,9 +66,17 @@ public final class Telling<P extends RoundProcess<?, ?>> {
     /** Null until it is needed, which it is not in most runs. */
     private volatile @Nullable Probed probed;
 
-    /** Call this once the specification is complete. */
-    Telling(Protocol<P> protocol) {
+    /** Made on first use; a race only makes it twice. */
+    private volatile @Nullable ToldResults<P> results;
+
+    /**
+     * Call this once the specification is complete.
+     *
+     * @param shipped gives the protocol with the specification of its class, unless that cannot be run
+     */
+    Telling(Protocol<P> protocol, Supplier<Optional<Protocol<P>>> shipped) {
         this.protocol = protocol;
+        this.shipped = shipped;
         this.spec = protocol.spec();
         this.liarBounds = spec.assumptions().stream()
                 .filter(assumption -> !assumption.rounds().contains(false))
@@ -86,6 +102,45 @@ public final class Telling<P extends RoundProcess<?, ?>> {
     /** Whether results are told. The first call may run the probe. */
     public boolean isOn() {
         return isPossible && (isStated || harm().isEmpty());
+    }
+
+    /**
+     * Whether the claims must hold of told results. They must also if only the class itself tells, with its own
+     * specification: these claims may be those of a test, which no engine sees.
+     */
+    public boolean mayHappen() {
+        return isOn() || shipped.get().filter(it -> it.telling().isOn()).isPresent();
+    }
+
+    /** False if it is known without a probe that {@link #mayHappen} is false. */
+    public boolean mightHappen() {
+        return isPossible || shipped.get().filter(it -> it.telling().isPossible).isPresent();
+    }
+
+    /** Judges the claims on told results, whether or not results are told. */
+    public ToldResults<P> results() {
+        ToldResults<P> known = results;
+        if (known == null) {
+            known = new ToldResults<>(protocol);
+            results = known;
+        }
+        return known;
+    }
+
+    /** The process, or the part of it, whose {@code output()} is the result. A sequence may leave that to its second part. */
+    public SequencePart holder() {
+        SequencePart holder = protocol.whole;
+        while (declaringOutput(holder.type()) == Sequence.class) {
+            holder = holder.part(SequenceSide.SECOND);
+        }
+        return holder;
+    }
+
+    /** The class whose {@code output()} runs in a process of this one. */
+    static Class<?> declaringOutput(Class<?> type) {
+        boolean declares = Stream.of(type.getDeclaredMethods())
+                .anyMatch(method -> method.getName().equals("output") && method.getParameterCount() == 0);
+        return declares ? type : declaringOutput(type.getSuperclass());
     }
 
     /** Whether results are told unless the probe finds harm. */
@@ -139,11 +194,26 @@ public final class Telling<P extends RoundProcess<?, ?>> {
                 .toList();
     }
 
+    /** The names of the {@link #claims}. */
+    public Set<String> claimNames() {
+        return claims().stream().map(Claim::name).collect(Collectors.toSet());
+    }
+
     private Claim<P> goal(GoodPhases<P> phases) {
         int last = phases.links().size() - 1;
         GoodPhases.Link<P> link = phases.links().get(last);
         Class<?> round = protocol.rounds().get(protocol.roundOrder().inPhases(last));
         return new Claim.OfState<>(Claim.Kind.PROPERTY, phases.name(), List.of(round), link.claim(), link.where());
+    }
+
+    /** A run in which a told result breaks a claim, in words. */
+    public static String example(Map<String, Integer> parameters, List<Object> inputs, Violation violation) {
+        String values = parameters.entrySet().stream()
+                .map(it -> it.getKey() + " = " + it.getValue() + " and ")
+                .collect(Collectors.joining());
+        return "with " + values + "the inputs "
+                + inputs.stream().map(StateFields::show).collect(Collectors.joining(",")) + " it is "
+                + violation.falsePart();
     }
 
     /** What the probe finds. It is the same for all groups and all values of the parameters, as a verdict is. */

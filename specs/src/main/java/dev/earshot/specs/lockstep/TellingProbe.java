@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -79,8 +78,7 @@ final class TellingProbe<P extends RoundProcess<?, ?>> {
 
     /** The claims of {@link Consensus} do not care who has an output. */
     private static boolean isAuthors(Claim<?> claim) {
-        Object code = claim instanceof Claim.OfPair<?> pair ? pair.claim() : ((Claim.OfState<?>) claim).claim();
-        return code.getClass().getNestHost() != Consensus.class;
+        return ToldResults.code(claim).getClass().getNestHost() != Consensus.class;
     }
 
     /** The algorithm with small values of its parameters, in rising order; the algorithm itself if it takes none. */
@@ -160,7 +158,7 @@ final class TellingProbe<P extends RoundProcess<?, ?>> {
 
     private Optional<Harm> run(int seed, List<Object> inputs) {
         Lockstep<P> run = Lockstep.start(protocol, inputs, Coordinators.rotating(n), RecordedCoins.seeded(seed));
-        ToldResults<P> results = new ToldResults<>(run);
+        ProbedState<P> state = new ProbedState<>(run);
         Pid laggard = Pid.of(seed % n);
         int judged = 0;
         while (judged < STATES && run.round() < PHASES * protocol.rounds().size()) {
@@ -177,22 +175,14 @@ final class TellingProbe<P extends RoundProcess<?, ?>> {
             }
             if (decided > 0) {
                 judged++;
-                Optional<Violation> violation = results.possibleViolation(TellingProbe::isAuthors);
+                Optional<Violation> violation = state.possibleViolation(TellingProbe::isAuthors);
                 if (violation.isPresent()) {
-                    return violation.map(it -> new Harm(it.claim(), example(inputs, it)));
+                    return violation.map(
+                            it -> new Harm(it.claim(), Telling.example(protocol.parameters(), inputs, it)));
                 }
             }
         }
         return Optional.empty();
-    }
-
-    private String example(List<Object> inputs, Violation violation) {
-        String parameters = protocol.parameters().entrySet().stream()
-                .map(it -> it.getKey() + " = " + it.getValue() + " and ")
-                .collect(Collectors.joining());
-        return "with " + parameters + "the inputs "
-                + inputs.stream().map(StateFields::show).collect(Collectors.joining(",")) + " it is "
-                + violation.falsePart();
     }
 
     /** Sets in which the laggard hears little, or else any that the assumptions allow. */

@@ -1,31 +1,33 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Global;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost;
-import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.SequenceDriver;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.parts.RoundScopedClaim;
+import dev.earshot.specs.parts.SequencePart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Judges the claims of a lock-step run in which some processes are told the result.
+ * What a told result means for the claims. The monitor, the sampler and the explorer execute this definition, and the
+ * verifier restates it in logic.
  *
- * <p>From the first state in which some process has an output, each told process has that output too. It takes the
- * fields that hold the output from that process, and keeps all its others. Nobody hears of this change, so the run
- * itself goes on as it would have.
+ * <p>Once some process has an output, any other may be told it, then or at any later moment. From then on {@code
+ * output()}, {@code decided()} and {@code decision()} of that process show the result, and none of its fields changes.
+ * Every claim must hold all the same, and its code must not throw.
  *
- * <p>For example, p0 has {@code decision = 5}, and p3 has {@code limit = 1} and no decision. If p3 is told, claims see
- * it with {@code decision = 5} and {@code limit = 1}.
+ * <p>For example, p0 has decided 5, and p3 has {@code limit = 1} and no decision. If p3 is told, claims see {@code
+ * decision() == 5} and {@code limit == 1} at p3. No round sees that, so the run itself goes on as it would have.
  *
  * @param <P> the processes
  * @hidden
@@ -33,168 +35,231 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class ToldResults<P extends RoundProcess<?, ?>> {
-    private final Protocol<P> protocol;
-    private final Lockstep<P> run;
+    /**
+     * A told result is the teller's output, so it agrees, stays and is valid if that output does; and once all have
+     * decided, nobody is told. A lambda has one class for its place in the code.
+     */
+    private static final Set<Class<?>> UNAFFECTED = Set.of(
+            Consensus.agreement().getClass(),
+            Consensus.irrevocability().getClass(),
+            Consensus.validity(RoundProcess::n).getClass(),
+            Consensus.allDecided().getClass());
 
-    /** Judges the current state of this run, whenever it is asked. */
-    ToldResults(Lockstep<P> run) {
-        this.protocol = run.protocol();
-        this.run = run;
-    }
+    /** With so many processes that have no output, every set of them is tried as the told ones. */
+    private static final int ALL_SETS = 6;
+
+    /** The same for a step, where each may also have been told earlier. */
+    private static final int ALL_SETS_IN_STEP = 4;
 
     /**
-     * Executes a run whose claims hold without telling, up to the first state in which the told processes make one false.
-     * Empty if there is none.
+     * Who has been told, and by whom.
+     *
+     * @param before those who had been told before the last round; only step claims see that
+     * @param now those who have been told, among them those of {@code before}
      */
-    public static <P extends RoundProcess<?, ?>> Optional<Trace> refuting(
-            Protocol<P> protocol, Schedule schedule, PidSet told) {
-        Lockstep<P> run = schedule.start(protocol);
-        ToldResults<P> results = new ToldResults<>(run);
-        List<Claim<P>> claims = protocol.telling().claims();
-        for (int done = 0; done < schedule.rounds().size(); done++) {
-            run.step(schedule.rounds().get(done));
-            run.checkOutputs();
-            Optional<Violation> violation = results.violation(claims, told);
-            if (violation.isPresent()) {
-                Trace trace = Trace.execute(protocol, schedule.first(done + 1), "");
-                return Optional.of(new Trace(trace.schedule(), trace.fields(), trace.states(), violation));
+    public record Choice(Pid teller, PidSet before, PidSet now) {}
+
+    /**
+     * A claim with the states that it is evaluated on.
+     *
+     * @param earlier the state before the last round for a step claim, else the initial state
+     */
+    public record ClaimInState<P>(Claim<P> claim, Global<P> earlier, Global<P> now) {
+        boolean isStep() {
+            return claim.kind() == Claim.Kind.STEP;
+        }
+
+        /** A claim that throws, say on a field that only a deciding round sets, does not hold. */
+        boolean holds() {
+            try {
+                return claim instanceof Claim.OfPair<P> pair
+                        ? pair.claim().holds(earlier, now)
+                        : ((Claim.OfState<P>) claim).claim().holds(now);
+            } catch (ProtocolException refused) {
+                throw refused;
+            } catch (Throwable e) {
+                Thrown.refuseOfMachine(e);
+                return false;
             }
         }
-        return Optional.empty();
     }
 
-    /** The first of these claims that is false now if one undecided process is told the result, or all are. */
-    Optional<Violation> possibleViolation(Predicate<Claim<P>> watched) {
-        List<Claim<P>> claims =
-                protocol.telling().claims().stream().filter(watched).toList();
-        PidSet undecided = PidSet.of(PidSet.all(run.n()).stream()
-                .filter(p -> run.output(p).isEmpty())
-                .toArray(Pid[]::new));
-        return Stream.concat(undecided.stream().map(PidSet::of), Stream.of(undecided))
-                .distinct()
-                .flatMap(told -> violation(claims, told).stream())
-                .findFirst();
+    private final SequencePart holder;
+    private final List<String> excepted;
+    private final List<Claim<P>> claims;
+    private final ResultView<P> view;
+
+    ToldResults(Protocol<P> protocol) {
+        this.holder = protocol.telling().holder();
+        this.excepted = protocol.telling().excepted();
+        this.claims = protocol.spec().claims().stream()
+                .filter(claim -> claim.kind() != Claim.Kind.REACHABLE && !excepted.contains(claim.name()))
+                .filter(this::mayBreak)
+                .toList();
+        this.view = ResultView.of(protocol, holder);
     }
 
-    private Optional<Violation> violation(List<Claim<P>> claims, PidSet told) {
-        Optional<?> result = PidSet.all(run.n()).stream()
-                .flatMap(p -> run.output(p).stream())
-                .findFirst();
-        if (result.isEmpty() || told.isEmpty()) {
-            return Optional.empty();
-        }
-        String processes = told.stream().map(Pid::toString).collect(Collectors.joining(", "));
-        return claims.stream()
-                .filter(claim -> ClaimWatch.isAsked(protocol, claim, run.round(), run.hasStepped()))
-                .filter(claim -> isRefuted(claim, told))
-                .findFirst()
-                .map(claim -> new Violation(
-                        claim.name(),
-                        claim.where(),
-                        run.round(),
-                        told.stream().toList(),
-                        "false once " + processes + (told.size() == 1 ? " is" : " are") + " told the result "
-                                + StateFields.show(result.get())));
+    /** The claims of a part cannot see the output of the whole sequence. */
+    private boolean mayBreak(Claim<P> claim) {
+        return !isUnaffected(claim) && !(holder.path().isEmpty() && RoundScopedClaim.of(claim) != null);
     }
 
-    /** A claim about a state is judged as any other, so that what is made up for a stopped process refutes nothing. */
-    private boolean isRefuted(Claim<P> claim, PidSet told) {
-        if (claim instanceof Claim.OfPair<P> step && step.kind() == Claim.Kind.STEP) {
-            Global<P> before = view(run.before(), told).hearing(run.earlier().known());
-            return holds(() -> step.claim().holds(run.before(), run.now()))
-                    && !holds(() -> step.claim().holds(before, view(run.now(), told)));
-        }
-        Claim<P> ofView = new Claim.OfState<>(
-                claim.kind(),
-                claim.name(),
-                List.of(),
-                now -> !holds(claim, now) || holds(claim, view(now, told)),
-                claim.where());
-        return new ClaimWatch<>(protocol, name -> false).check(ofView, run).isPresent();
+    /** Whether the claim is one of {@link Consensus} that holds of told results wherever it holds of computed ones. */
+    public static boolean isUnaffected(Claim<?> claim) {
+        return UNAFFECTED.contains(code(claim).getClass());
     }
 
-    private boolean holds(Claim<P> claim, Global<P> now) {
-        return holds(() -> claim instanceof Claim.OfPair<P> pair
-                ? pair.claim().holds(run.initial(), now)
-                : ((Claim.OfState<P>) claim).claim().holds(now));
+    /** The function that the author has stated. */
+    public static Object code(Claim<?> claim) {
+        return claim instanceof Claim.OfPair<?> pair ? pair.claim() : ((Claim.OfState<?>) claim).claim();
     }
 
-    /** A claim that throws, say on a field that only a deciding round sets, does not hold. */
-    private static boolean holds(BooleanSupplier claim) {
-        try {
-            return claim.getAsBoolean();
-        } catch (RuntimeException | AssertionError e) {
-            return false;
-        }
+    /** The invariants, properties and step claims that a told result might break, and must not. */
+    public List<Claim<P>> claims() {
+        return claims;
     }
 
-    /** The state as claims see it. */
-    private GlobalState<P> view(Global<P> state, PidSet told) {
-        GlobalState<P> real = (GlobalState<P>) state;
-        List<P> processes = new ArrayList<>(real.processes());
-        real.processes().stream()
-                .filter(p -> output(copy(p, p.round())).isPresent())
-                .findFirst()
-                .ifPresent(teller -> processes.replaceAll(p -> told.contains(p.id()) ? told(p, teller) : p));
-        return new GlobalState<>(processes, protocol.rounds().size(), real.round(), real.alive())
-                .altering(protocol.isAltered());
+    /** The same for the goal of a termination, which must hold when its good rounds end. It has the name of that round. */
+    public Optional<Claim<P>> goal(GoodPhases<P> phases) {
+        GoodPhases.Link<P> last = phases.links().get(phases.links().size() - 1);
+        return Optional.<Claim<P>>of(new Claim.OfState<>(
+                        Claim.Kind.PROPERTY, phases.nameOf(last), List.of(), last.claim(), last.where()))
+                .filter(goal -> !excepted.contains(phases.name()) && mayBreak(goal));
     }
 
-    /** A copy of the process that has the teller's value only in those fields without which it lacks that output. */
-    private P told(P process, P teller) {
-        Optional<?> result = output(copy(teller, teller.round()));
-        ProcessHost<P> host = copy(process, teller.round());
-        if (output(host).isPresent()) {
-            return process;
-        }
-        Object[] own = protocol.fields().values(process);
-        Object[] values = protocol.fields().values(teller);
-        // an output that depends on who has it may appear only at the teller
-        ProcessHost<P> owner = Content.differ(result, output(host, values)) ? copy(teller, teller.round()) : host;
-        for (int field = 0; field < values.length; field++) {
-            Object[] kept = values.clone();
-            kept[field] = own[field];
-            values = Content.differ(result, output(owner, kept)) ? values : kept;
-        }
-        Object[] computed = withoutInitialValues(values, own, teller);
-        Optional<?> shown = output(owner, computed);
-        boolean takesInitial = (shown.isPresent() && Content.differ(result, shown))
-                || output(copy(run.initial().at(teller), 0)).isPresent();
-        protocol.fields().restore(host.process(), takesInitial ? values : computed);
-        return host.process();
+    /** Whether claims are evaluated on the given process objects, and not on copies. */
+    public boolean isInPlace() {
+        return view.isInPlace();
+    }
+
+    /** Why some claim could not be judged so far, if one could not. */
+    public Optional<String> gap() {
+        return view.gap();
+    }
+
+    /** Whether {@link #choices} gives every choice for this claim, in any state of n processes. */
+    public static boolean hasEveryChoice(Claim<?> claim, int n) {
+        return n - 1 <= (claim.kind() == Claim.Kind.STEP ? ALL_SETS_IN_STEP : ALL_SETS);
+    }
+
+    /** The choices in these states. */
+    public static <P extends RoundProcess<?, ?>> List<Choice> choices(ClaimInState<P> it) {
+        return choices(it.isStep() ? outputs(it.earlier()) : List.of(), outputs(it.now()));
     }
 
     /**
-     * What the teller has had since {@code init}, such as its role, is no part of the result, even if its output depends on
-     * that. The exceptions are the value itself, and an output that {@code init} has made.
+     * Who can have been told, and by whom. If many processes have no output, only each one alone and all together are
+     * told. Renaming the processes gives the same choices, renamed.
+     *
+     * @param before the outputs before the last round for a step claim, else empty
      */
-    private Object[] withoutInitialValues(Object[] values, Object[] own, P teller) {
-        Object[] initial = protocol.fields().values(run.initial().at(teller));
-        Object[] computed = values.clone();
-        for (int field = 0; field < values.length; field++) {
-            computed[field] = Content.same(values[field], initial[field]) ? own[field] : values[field];
+    static List<Choice> choices(List<Optional<?>> before, List<Optional<?>> now) {
+        List<Choice> choices = new ArrayList<>();
+        PidSet waiting = without(now);
+        PidSet waited = without(before);
+        for (int teller = 0; teller < now.size() && !waiting.or(waited).isEmpty(); teller++) {
+            if (now.get(teller).isPresent() && isFirstWithItsOutputs(teller, before, now)) {
+                boolean toldEarlier = !before.isEmpty() && before.get(teller).isPresent();
+                addChoices(Pid.of(teller), toldEarlier ? waited : PidSet.empty(), waiting, choices);
+            }
         }
-        return computed;
+        return choices;
     }
 
-    private ProcessHost<P> copy(P process, int round) {
-        ProcessHost<P> host = protocol.host(run.n(), process.id(), run.coordinators(), Coins.none());
-        protocol.fields().copy(process, host.process());
-        host.moveTo(round);
-        return host;
+    private static boolean isFirstWithItsOutputs(int teller, List<Optional<?>> before, List<Optional<?>> now) {
+        for (int p = 0; p < teller; p++) {
+            if (Content.same(now.get(p), now.get(teller))
+                    && (before.isEmpty() || Content.same(before.get(p), before.get(teller)))) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private Optional<?> output(ProcessHost<P> host, Object[] fields) {
-        protocol.fields().restore(host.process(), fields);
-        return output(host);
+    private static void addChoices(Pid teller, PidSet waited, PidSet waiting, List<Choice> choices) {
+        PidSet open = waited.or(waiting);
+        if (open.size() > (waited.isEmpty() ? ALL_SETS : ALL_SETS_IN_STEP)) {
+            waiting.forEach(p -> choices.add(new Choice(teller, PidSet.empty(), PidSet.of(p))));
+            waited.forEach(p -> choices.add(new Choice(teller, PidSet.of(p), PidSet.of(p))));
+            choices.add(new Choice(teller, PidSet.empty(), open));
+            if (!waited.isEmpty()) {
+                choices.add(new Choice(teller, waited, open));
+            }
+            return;
+        }
+        List<Choice> all = new ArrayList<>(List.of(new Choice(teller, PidSet.empty(), PidSet.empty())));
+        for (Pid p : open) {
+            for (Choice others : List.copyOf(all)) {
+                if (waiting.contains(p)) {
+                    all.add(new Choice(teller, others.before(), others.now().with(p)));
+                }
+                if (waited.contains(p)) {
+                    all.add(new Choice(
+                            teller, others.before().with(p), others.now().with(p)));
+                }
+            }
+        }
+        choices.addAll(all.subList(1, all.size()));
     }
 
-    /** Empty if it throws, as it may in a state that is put together. */
-    private static Optional<?> output(ProcessHost<?> host) {
+    private static PidSet without(List<Optional<?>> outputs) {
+        PidSet without = PidSet.empty();
+        for (int p = 0; p < outputs.size(); p++) {
+            without = outputs.get(p).isEmpty() ? without.with(Pid.of(p)) : without;
+        }
+        return without;
+    }
+
+    private static <P extends RoundProcess<?, ?>> List<Optional<?>> outputs(Global<P> state) {
+        List<Optional<?>> outputs = new ArrayList<>(state.n());
+        for (int p = 0; p < state.n(); p++) {
+            outputs.add(output(state.at(Pid.of(p))));
+        }
+        return outputs;
+    }
+
+    /** Empty if it throws, which the engines report by themselves. */
+    static Optional<?> output(RoundProcess<?, ?> process) {
         try {
-            return host.output();
+            Optional<?> output = SequenceDriver.output(process);
+            return output == null ? Optional.empty() : output;
         } catch (RuntimeException | AssertionError e) {
             return Optional.empty();
+        }
+    }
+
+    /** The first of these choices that makes the claim false, if it holds without telling. */
+    public Optional<Choice> breaking(ClaimInState<P> given, List<Choice> choices) {
+        Optional<ClaimInState<P>> seen = choices.isEmpty() ? Optional.empty() : view.of(given);
+        return seen.flatMap(it -> choices.stream()
+                .filter(choice -> !holds(it, choice))
+                .findFirst()
+                .filter(any -> it.holds()));
+    }
+
+    private boolean holds(ClaimInState<P> it, Choice choice) {
+        List<P> told = new ArrayList<>();
+        try {
+            if (it.isStep()) {
+                tell(it.earlier(), choice.teller(), choice.before(), told);
+            }
+            tell(it.now(), choice.teller(), choice.now(), told);
+            return it.holds();
+        } finally {
+            told.forEach(process -> view.show(process, Optional.empty()));
+        }
+    }
+
+    /** A process that has an output keeps it. */
+    private void tell(Global<P> state, Pid teller, PidSet receivers, List<P> told) {
+        Optional<?> result = output(state.at(teller));
+        for (Pid p : receivers) {
+            P process = state.at(p);
+            // in an observed run, another process may stand in for one that has stopped
+            if (result.isPresent() && process.id().equals(p) && output(process).isEmpty()) {
+                told.add(process);
+                view.show(process, result);
+            }
         }
     }
 }

@@ -114,11 +114,16 @@ public record Trace(
                 }
                 run.step(schedule.rounds().get(done++));
             }
+            // a run without rounds has no place for the mark
+            boolean isTelling =
+                    observed || (schedule.rounds().isEmpty() && schedule.start().isEmpty());
             if (violation.isEmpty()
                     && mayBeTold
-                    && observed
-                    && protocol.telling().isOn()) {
-                violation = new ToldResults<>(run).possibleViolation(claim -> watched.test(claim.name()));
+                    && isTelling
+                    && protocol.telling().mightHappen()) {
+                violation = new ToldRunWatch<>(run, goodPhases, watched)
+                        .violation()
+                        .filter(any -> protocol.telling().mayHappen());
             }
         } catch (StepException e) {
             violation = Optional.of(Violation.undefined(e));

@@ -14,11 +14,13 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.specs.lockstep.ToldRunWatch;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -41,8 +43,11 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private final List<HeardOfSets> rounds = new ArrayList<>();
     private final RecordedCoins coins;
     private final Lockstep<P> run;
+    private final OptionalInt telling;
     private Optional<Violation> violation;
+    private boolean isOfToldResult;
 
+    /** @param telling selects who is told in this run; empty if nobody is */
     SampledRun(
             Protocol<P> protocol,
             int n,
@@ -52,7 +57,9 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             Optional<Alterations<P>> alterations,
             Optional<LastingPartition> partition,
             RandomGenerator random,
-            Consumer<Lockstep<P>> observer) {
+            Consumer<Lockstep<P>> observer,
+            OptionalInt telling) {
+        this.telling = telling;
         this.observer = observer;
         this.protocol = protocol;
         this.claims = claims;
@@ -95,10 +102,21 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         try {
             run.checkOutputs();
             observer.accept(run);
-            return claims.check(run).or(() -> goodPhases.check(run));
+            return claims.check(run).or(() -> goodPhases.check(run)).or(this::toldViolation);
         } catch (StepException e) {
             return Optional.of(Violation.undefined(e));
         }
+    }
+
+    private Optional<Violation> toldViolation() {
+        if (telling.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Violation> found = new ToldRunWatch<>(run, goodPhases, name -> true)
+                .sampledViolation(telling.getAsInt() + run.round())
+                .filter(any -> protocol.telling().mayHappen());
+        isOfToldResult = found.isPresent();
+        return found;
     }
 
     /** The processes in turn, or in any order, as a replay of the written list gives them. */
@@ -227,7 +245,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
 
     /** Replays the recorded run, which ends in the same way if the code is deterministic. */
     private Trace executed(Violation expected) {
-        Schedule schedule = schedule();
+        Schedule schedule = isOfToldResult ? schedule().observed() : schedule();
         Trace trace = Trace.execute(protocol, schedule, expected.claim());
         if (trace.violation()
                 .map(found -> found.claim().equals(expected.claim()) && found.round() == expected.round())

@@ -13,6 +13,7 @@ import dev.earshot.specs.lockstep.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,7 @@ import java.util.function.IntPredicate;
 /**
  * Random lock-step runs of an algorithm under its assumptions, with every claim watched and every good phase exercised.
  * Every fourth run, from the second on, has a partition that lasts for many rounds, as far as the assumptions allow it.
+ * Where results are told, the claims are also judged with some of the undecided processes told, others in each state.
  * The seed alone determines the runs. A sampler is immutable; its setters return a new one.
  *
  * <pre>{@code
@@ -41,6 +43,8 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
     /** One of so many runs has a partition. */
     private final int every;
 
+    private final boolean judgesTold;
+
     private Sampler(
             Protocol<P> protocol,
             int n,
@@ -49,7 +53,8 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             int runs,
             long seed,
             Optional<RoundPredicate<P>> under,
-            int every) {
+            int every,
+            boolean judgesTold) {
         this.protocol = protocol;
         this.n = n;
         this.values = values;
@@ -58,6 +63,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         this.seed = seed;
         this.under = under;
         this.every = every;
+        this.judgesTold = judgesTold;
     }
 
     /**
@@ -71,7 +77,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException(protocol.name() + " cannot run in this group: " + broken);
         });
         int rounds = Math.max(8, 4 * protocol.rounds().size());
-        return new Sampler<>(protocol, n, 2, rounds, 1000, 0, Optional.empty(), 4);
+        return new Sampler<>(protocol, n, 2, rounds, 1000, 0, Optional.empty(), 4, true);
     }
 
     private static int atLeast(int least, int count, String what) {
@@ -83,22 +89,22 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** Draws inputs from this many values of the input type, starting with the first. */
     public Sampler<P> values(int count) {
-        return new Sampler<>(protocol, n, atLeast(1, count, "values"), rounds, runs, seed, under, every);
+        return new Sampler<>(protocol, n, atLeast(1, count, "values"), rounds, runs, seed, under, every, judgesTold);
     }
 
     /** With this many random rounds in each run, the rounds of good phases not counted. */
     public Sampler<P> rounds(int count) {
-        return new Sampler<>(protocol, n, values, atLeast(0, count, "rounds"), runs, seed, under, every);
+        return new Sampler<>(protocol, n, values, atLeast(0, count, "rounds"), runs, seed, under, every, judgesTold);
     }
 
     /** With at most this many runs. */
     public Sampler<P> runs(int count) {
-        return new Sampler<>(protocol, n, values, rounds, atLeast(1, count, "runs"), seed, under, every);
+        return new Sampler<>(protocol, n, values, rounds, atLeast(1, count, "runs"), seed, under, every, judgesTold);
     }
 
     /** With another seed. */
     public Sampler<P> seed(long newSeed) {
-        return new Sampler<>(protocol, n, values, rounds, runs, newSeed, under, every);
+        return new Sampler<>(protocol, n, values, rounds, runs, newSeed, under, every, judgesTold);
     }
 
     /**
@@ -107,7 +113,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
      * conditions.
      */
     public Sampler<P> under(RoundPredicate<P> predicate) {
-        return new Sampler<>(protocol, n, values, rounds, runs, seed, Optional.of(predicate), every);
+        return new Sampler<>(protocol, n, values, rounds, runs, seed, Optional.of(predicate), every, judgesTold);
     }
 
     /**
@@ -117,7 +123,17 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
      */
     @Internal
     public Sampler<P> partitionEvery(int count) {
-        return new Sampler<>(protocol, n, values, rounds, runs, seed, under, count);
+        return new Sampler<>(protocol, n, values, rounds, runs, seed, under, count, judgesTold);
+    }
+
+    /**
+     * With the claims judged only on the results that processes compute.
+     *
+     * @hidden
+     */
+    @Internal
+    public Sampler<P> withoutTelling() {
+        return new Sampler<>(protocol, n, values, rounds, runs, seed, under, every, false);
     }
 
     /**
@@ -202,6 +218,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         for (int skipped = 0; skipped < first; skipped++) {
             root.split();
         }
+        boolean tells = judgesTold && protocol.telling().mightHappen();
         long done = 0;
         int run = 0;
         Optional<Trace> failure = Optional.empty();
@@ -209,7 +226,16 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         while (run < runs && failure.isEmpty() && more) {
             SplittableRandom random = root.split();
             SampledRun<P> it = new SampledRun<>(
-                    protocol, n, domain, claims, source, alterations, partition(first + run, random), random, observer);
+                    protocol,
+                    n,
+                    domain,
+                    claims,
+                    source,
+                    alterations,
+                    partition(first + run, random),
+                    random,
+                    observer,
+                    tells ? OptionalInt.of(first + run) : OptionalInt.empty());
             Optional<Exercise<P>> exercise = exercises.isEmpty()
                     ? Optional.empty()
                     : Optional.of(exercises.get((first + run) % exercises.size()));

@@ -126,7 +126,8 @@ final class Smaller {
         List<Pid> coordinators = coordinators().stream()
                 .map(c -> Pid.of(kept.indexOf(gone.contains(c) ? instead : c)))
                 .toList();
-        return new Schedule(from.protocol(), from.parameters(), keptInputs, coordinators, coins, sets);
+        Schedule smaller = new Schedule(from.protocol(), from.parameters(), keptInputs, coordinators, coins, sets);
+        return from.equals(from.observed()) ? smaller.observed() : smaller;
     }
 
     private static PidSet renamed(PidSet heard, List<Pid> kept) {

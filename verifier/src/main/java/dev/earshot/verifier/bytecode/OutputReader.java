@@ -6,7 +6,9 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -23,16 +25,18 @@ import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the {@link OutputReading} of an algorithm that has been read without a refusal, and adds no refusal. It is the
@@ -46,16 +50,8 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     private final Machine machine;
     private final ClassFiles.Code code;
 
-    /** A method of the process, or of one of its parts. */
-    private record Accessor(ClassFiles.Code code, @Nullable SequencePart part) {
-        /** Whether it is an author's method, which may as well give a condition of the output as the output itself. */
-        boolean isHelper() {
-            return !code.method().name.equals("output") && !ClassFiles.isOurs(code.owner());
-        }
-    }
-
-    /** The methods through which a claim may ask for the output: {@code output} and those that it calls. */
-    private final Set<Accessor> accessors = new LinkedHashSet<>();
+    /** The names of the fields that claims read in other ways than through {@code output()}. */
+    private final Set<String> readDirectly = new HashSet<>();
 
     OutputReader(Protocol<P> protocol, Machine machine) {
         this.protocol = protocol;
@@ -67,32 +63,29 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     Optional<OutputReading> read(RoundSystem system) {
         Var p = Var.fresh("p", Sort.PID);
         List<Term> present = new ArrayList<>();
-        List<Datum> values = new ArrayList<>();
         Set<Function> functions = new HashSet<>();
-        machine.onCall = this::noted;
         for (int round = 0; round < system.rounds().size(); round++) {
             if (!(output(p, round).orElse(null) instanceof Datum.Maybe output)) {
                 return Optional.empty();
             }
             present.add(output.present());
-            values.add(output.content());
             output.map(term -> {
                 functions.addAll(Rewriting.functions(term));
                 return term;
             });
         }
-        machine.onCall = (any, arguments) -> arguments;
         functions.retainAll(system.functions());
         Optional<List<GuidedClaim>> consensus =
                 protocol.spec().agreesOnOutput() ? Optional.empty() : claims(consensus());
-        return redirected()
+        List<GuidedClaim> claims = withGoals(system.claims(), system.terminations());
+        return redirected(claims, functions)
                 .map(redirected -> new OutputReading(
                         p,
                         present,
-                        values,
                         functions,
-                        withGoals(system.claims(), system.terminations()),
+                        claims,
                         redirected,
+                        bypassed(system, functions),
                         consensus.map(both -> both.get(0)),
                         consensus.map(both -> both.get(1))));
     }
@@ -113,57 +106,70 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         return spec;
     }
 
-    /** The decision of a {@link DecidingProcess} is simply a field, which claims also read in other ways. */
-    private List<Val> noted(ClassFiles.Code called, List<Val> arguments) {
-        if (called.method().desc.equals(DESCRIPTOR)
-                && called.owner() != DecidingProcess.class
-                && !arguments.isEmpty()
-                && arguments.get(0) instanceof Val.Process process) {
-            accessors.add(new Accessor(called, process.view().part()));
-        }
-        return arguments;
-    }
-
     /**
-     * The claims with no helper, each one alone, and all of them showing the told result. If {@code output()} calls
-     * {@code price()} and {@code limit()}, one of these readings holds the teller's price against the process's own limit.
+     * The claims with each result read at its source. The decision of a {@link DecidingProcess} is a field that only its
+     * own methods read. The fields behind another {@code output()} are the author's, so the claims are read once more,
+     * and only the calls of that method are redirected.
      */
-    private Optional<List<GuidedClaim>> redirected() {
-        if (!protocol.telling().isPossible() || accessors.isEmpty()) {
+    private Optional<List<GuidedClaim>> redirected(List<GuidedClaim> claims, Set<Function> functions) {
+        if (!protocol.telling().mightHappen()) {
             return Optional.of(List.of());
         }
-        List<Accessor> helpers = accessors.stream().filter(Accessor::isHelper).toList();
-        Set<List<Accessor>> choices = new LinkedHashSet<>();
-        choices.add(List.of());
-        helpers.forEach(helper -> choices.add(List.of(helper)));
-        choices.add(helpers);
-        List<GuidedClaim> readings = new ArrayList<>();
-        for (List<Accessor> shown : choices) {
-            Set<Accessor> told = new HashSet<>(accessors);
-            told.removeIf(accessor -> accessor.isHelper() && !shown.contains(accessor));
-            machine.onCall = (called, arguments) -> atSource(told, called, arguments);
-            Optional<List<GuidedClaim>> reading = claims(protocol.spec());
-            if (reading.isEmpty()) {
-                return Optional.empty();
-            }
-            readings.addAll(reading.get());
+        SequencePart holder = protocol.telling().holder();
+        if (DecidingProcess.class.isAssignableFrom(holder.type())) {
+            return Optional.of(claims.stream()
+                    .map(claim -> claim.map(term -> atSource(functions, term)))
+                    .toList());
         }
-        return Optional.of(readings);
+        ClassFiles.Code output = machine.files.code(holder.type(), "output", DESCRIPTOR);
+        machine.onCall = (called, arguments) -> called.equals(output) ? atSource(holder, arguments) : arguments;
+        machine.model.onRead = this::noteRead;
+        return claims(protocol.spec());
     }
 
-    /** An accessor that another one calls already runs at the source. */
-    private static List<Val> atSource(Set<Accessor> told, ClassFiles.Code called, List<Val> arguments) {
-        if (arguments.isEmpty()
-                || !(arguments.get(0) instanceof Val.Process process)
-                || !told.contains(new Accessor(called, process.view().part()))
-                || process.view().moment() == Tense.INITIAL
-                || process.view().started() != null) {
+    /** The formulas do not show every read: a claim that repeats a condition of {@code output()} is simply true. */
+    private void noteRead(Val.Process process, StateVariable field) {
+        Tense moment = process.view().moment();
+        boolean isAtSource = process.pid() instanceof Apply it && it.is(moment.of(OutputReading.SOURCE));
+        if (moment != Tense.INITIAL && !isAtSource) {
+            readDirectly.add(field.name());
+        }
+    }
+
+    private List<String> bypassed(RoundSystem system, Set<Function> functions) {
+        return system.variables().stream()
+                .filter(field -> !Collections.disjoint(field.functions(), functions))
+                .map(StateVariable::name)
+                .filter(readDirectly::contains)
+                .toList();
+    }
+
+    private static Term atSource(Set<Function> functions, Term claim) {
+        Map<Function, Function> sources = new HashMap<>();
+        for (Tense moment : List.of(Tense.NOW, Tense.AFTER)) {
+            functions.forEach(function -> sources.put(moment.of(function), moment.of(OutputReading.SOURCE)));
+        }
+        return Rewriting.replace(claim, (function, arguments) -> {
+            Function source = sources.get(function);
+            List<Term> redirected = new ArrayList<>(arguments);
+            if (source != null) {
+                redirected.set(0, Terms.apply(source, arguments.get(0)));
+            }
+            return Terms.apply(function, redirected);
+        });
+    }
+
+    /** Nobody has been told in the initial state that a claim looks back to, nor where a part has just started. */
+    private static List<Val> atSource(SequencePart holder, List<Val> arguments) {
+        if (!(arguments.get(0) instanceof Val.Process process)) {
+            throw new Unreadable("it is not known whose output this is", "output");
+        }
+        View view = process.view();
+        List<SequenceSide> path = view.part() == null ? List.of() : view.part().path();
+        if (!path.equals(holder.path()) || view.moment() == Tense.INITIAL || view.started() != null) {
             return arguments;
         }
-        Function source = process.view().moment().of(OutputReading.SOURCE);
-        return process.pid() instanceof Apply it && it.is(source)
-                ? arguments
-                : List.of(new Val.Process(Terms.apply(source, process.pid()), process.view()));
+        return List.of(new Val.Process(Terms.apply(view.moment().of(OutputReading.SOURCE), process.pid()), view));
     }
 
     private Optional<List<GuidedClaim>> claims(Spec<P> spec) {

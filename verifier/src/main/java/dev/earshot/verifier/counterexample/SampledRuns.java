@@ -357,6 +357,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
             Protocol<P> watched =
                     instance.withClaims(spec -> spec.include(instance.spec(), name -> !others.contains(name)));
             Sample sample = Sampler.of(watched, n)
+                    .withoutTelling()
                     .partitionEvery(1)
                     .rounds(rounds)
                     .runs(count)

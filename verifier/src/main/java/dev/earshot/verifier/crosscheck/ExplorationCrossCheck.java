@@ -1,6 +1,7 @@
 package dev.earshot.verifier.crosscheck;
 
 import dev.earshot.verifier.Report.Explored;
+import dev.earshot.verifier.proof.AllowedGroups;
 import dev.earshot.verifier.proof.ObligationContext;
 import java.util.HashMap;
 import java.util.List;

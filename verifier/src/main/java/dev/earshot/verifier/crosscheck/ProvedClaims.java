@@ -11,7 +11,10 @@ import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.proof.AllowedGroups;
+import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;
+import dev.earshot.verifier.results.ToldRunSearch;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -110,6 +113,15 @@ public record ProvedClaims(List<String> names, Extent extent) {
         return others.isEmpty()
                 ? instance
                 : instance.withClaims(spec -> spec.include(instance.spec(), name -> !others.contains(name)));
+    }
+
+    /** A search for told results that break claims, on runs that watch only these. */
+    public <P extends RoundProcess<?, ?>> ToldRunSearch<P> toldRuns(ObligationContext<P> context) {
+        AllowedGroups<P> groups = AllowedGroups.of(context);
+        return new ToldRunSearch<>(
+                n -> groups.varied(n).stream().findFirst().map(this::alone),
+                context.options.validationSeed(),
+                context.scheduler::isCancelled);
     }
 
     /** Throws the disagreement between a proof and this run, which breaks one of the claims or a step of one. */

@@ -30,6 +30,9 @@ public enum RequiredCheck {
     /** The proved claims hold on random runs of up to about 13 processes, and each step agrees with the relation. */
     WHOLE_RUNS(Target.PROOFS, subject -> new WholeRunCrossCheck()),
 
+    /** What is proved of told results holds on random runs of small groups, whoever is told and whenever. */
+    TOLD_RESULTS(Target.PROOFS, subject -> new ToldResultCrossCheck()),
+
     /** The relation as it was read and its simplified form are equivalent in small groups. */
     SIMPLIFICATION(Target.READING, SimplificationCrossCheck::new),
 

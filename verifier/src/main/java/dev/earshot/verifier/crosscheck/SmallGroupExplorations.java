@@ -13,6 +13,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Coordination;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.BeyondLimits;
+import dev.earshot.verifier.proof.AllowedGroups;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.TaskResultCache;
@@ -154,7 +155,7 @@ final class SmallGroupExplorations<P extends RoundProcess<?, ?>> {
                 // it may ask for coordinators of which not every choice can be explored
                 requireLimit(e);
                 options = options.withCoordination(Coordination.TAKING_TURNS);
-                found = Explorer.explore(instance, options);
+                found = Explorer.exploreWithoutTelling(instance, options);
             }
         } catch (ProtocolException e) {
             requireLimit(e);
@@ -194,12 +195,12 @@ final class SmallGroupExplorations<P extends RoundProcess<?, ?>> {
     private static Exploration explored(Protocol<?> instance, ExplorationOptions options) {
         if (options.n() > SMALLEST) {
             // where the first phases have too many states already, nothing need be found out about the later ones
-            Exploration first = Explorer.explore(instance, options.withRounds(first(instance)));
+            Exploration first = Explorer.exploreWithoutTelling(instance, options.withRounds(first(instance)));
             if (first instanceof Exploration.Exhausted) {
                 return first;
             }
         }
-        return Explorer.explore(instance, options);
+        return Explorer.exploreWithoutTelling(instance, options);
     }
 
     private static int first(Protocol<?> instance) {

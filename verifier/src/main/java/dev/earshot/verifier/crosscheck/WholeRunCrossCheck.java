@@ -3,6 +3,7 @@ package dev.earshot.verifier.crosscheck;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.crosscheck.WholeRunSampler.Tried;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.proof.AllowedGroups;
 import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.session.Workers;
 import java.util.ArrayList;

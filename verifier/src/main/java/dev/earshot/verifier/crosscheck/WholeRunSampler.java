@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.CannotSample;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.proof.AllowedGroups;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
@@ -158,6 +159,7 @@ final class WholeRunSampler<P extends RoundProcess<?, ?>> {
             Optional<Trace> failure;
             try {
                 failure = Sampler.of(watched, n)
+                        .withoutTelling()
                         .values(values)
                         .runs(runs)
                         .rounds(length)

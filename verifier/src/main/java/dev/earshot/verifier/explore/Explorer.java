@@ -4,6 +4,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
@@ -33,7 +34,8 @@ public final class Explorer {
     private Explorer() {}
 
     /**
-     * Explores all runs that the options ask for and checks every claim on them.
+     * Explores all runs that the options ask for and checks every claim on them. Where results are told, the
+     * claims are checked on told results too.
      *
      * @throws IllegalArgumentException if the options name unknown claims or assumptions, or break a constraint of the
      *     algorithm
@@ -41,6 +43,16 @@ public final class Explorer {
      */
     public static Exploration explore(Protocol<?> protocol, ExplorationOptions options) {
         return explore(protocol, options, SearchScale.USUAL);
+    }
+
+    /**
+     * The same, with the claims checked only on the results that processes compute.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Exploration exploreWithoutTelling(Protocol<?> protocol, ExplorationOptions options) {
+        return explore(Setup.of(protocol, options), SearchScale.USUAL);
     }
 
     /**
@@ -142,8 +154,11 @@ public final class Explorer {
 
     static <P extends RoundProcess<?, ?>> Exploration explore(
             Protocol<P> protocol, ExplorationOptions options, SearchScale scale) {
+        return explore(Setup.of(protocol, options).telling(protocol.telling().mightHappen()), scale);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Exploration explore(Setup<P> setup, SearchScale scale) {
         long started = System.nanoTime();
-        Setup<P> setup = Setup.of(protocol, options);
         Searches<P> searches = new Searches<>(setup, scale);
         Searches.Done<P> done = searches.run();
         Refutations<P> refutations = new Refutations<>(searches, done);
@@ -176,7 +191,7 @@ public final class Explorer {
                                 counterexamples,
                                 it -> it.ofDefinedness(findings.undefinedDepth())));
         Exploration.Summary summary = new Exploration.Summary(
-                protocol.name(),
+                setup.protocol().name(),
                 Notes.strength(done),
                 done.search().bounded() ? OptionalInt.of(done.search().bound()) : OptionalInt.empty(),
                 done.search().tally(),

@@ -7,6 +7,7 @@ import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.claims.ToldClaims;
 import dev.earshot.verifier.explore.claims.TrialSample;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.search.Searches;
@@ -101,6 +102,7 @@ public final class Notes {
                             ? "; numbers become 0 to " + Domains.LARGEST_ALTERED + ", or inputs of their type"
                             : ""));
         }
+        notes.addAll(new ToldClaims<>(done.plan().setup(), done.plan().conditions()).gaps());
         if (done.plan().clocks() != null) {
             List<String> names = done.plan().setup().protocol().fields().names();
             details.add("phases are reduced to their order, also in "

@@ -138,6 +138,7 @@ final class Refutations<P extends RoundProcess<?, ?>> {
     private Counterexample shown(String claim, int rounds, Optional<Schedule> schedule) {
         Schedule moves = schedule.orElseThrow(() -> notFound(claim, rounds));
         return Stream.concat(Stream.of(moves), ends(moves))
+                .flatMap(each -> setup.tells() ? Stream.of(each, each.observed()) : Stream.of(each))
                 .map(each -> Trace.execute(setup.protocol(), each, claim))
                 .filter(trace -> trace.violation()
                         .filter(violation -> violation.claim().equals(claim) && violation.round() == rounds)

@@ -109,6 +109,7 @@ public final class ValuesNeeded {
         Map<Object, Integer> least = new HashMap<>();
         try {
             Sampler.of(protocol, n)
+                    .withoutTelling()
                     .runs(Math.max(1, PROCESSES / n))
                     .sample(
                             done -> true,

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.Condition;
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.IntTerm;
@@ -61,8 +62,10 @@ public final class ConditionFacts {
      * @param fields the names of the state fields
      * @param context whether also the round, the name of a process, or a coordinator
      * @param numbers whether it may tell processes by their numbers, or by their order
+     * @param result whether it may ask for the output or the decision of a process
+     * @param round whether it may ask a process or the state for the round or the phase
      */
-    public record Reads(Set<String> fields, boolean context, boolean numbers) {}
+    public record Reads(Set<String> fields, boolean context, boolean numbers, boolean result, boolean round) {}
 
     /** @param inputs what processes start with */
     public ConditionFacts(Protocol<?> protocol, List<?> inputs) {
@@ -112,7 +115,7 @@ public final class ConditionFacts {
         // the parts of a sequence are reached through code of the model
         if (reach.uses().contains(Known.Use.ANYTHING)
                 || ProtocolStructure.whole(protocol).isSequence()) {
-            return new Reads(fields, true, true);
+            return new Reads(fields, true, true, true, true);
         }
         fields.retainAll(reach.fieldsRead());
         return new Reads(
@@ -120,6 +123,13 @@ public final class ConditionFacts {
                 !OF_FIELDS_ALONE.containsAll(reach.uses())
                         || reach.model().stream().anyMatch(ConditionFacts::isAboutHeardOfSets),
                 reach.uses().contains(Known.Use.NUMBER_OF_PROCESS)
-                        || reach.iteration().byHashCodes().isPresent());
+                        || reach.iteration().byHashCodes().isPresent(),
+                reach.calls("output", CodeFacts.OUTPUT) || readsDecision(reach),
+                reach.calls("round", "()I") || reach.calls("phase", "()I"));
+    }
+
+    private boolean readsDecision(Reach reach) {
+        return DecidingProcess.class.isAssignableFrom(protocol.type())
+                && reach.fieldsRead().contains("decision");
     }
 }

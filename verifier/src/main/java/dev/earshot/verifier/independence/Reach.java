@@ -176,6 +176,11 @@ final class Reach {
         tossesWhenGiven = true;
     }
 
+    /** Whether the code calls a method of this name on some object. */
+    boolean calls(String name, String descriptor) {
+        return EnumSet.allOf(Because.class).stream().anyMatch(because -> called.contains(because + name + descriptor));
+    }
+
     /** A method of this name runs, of whatever class. */
     void call(String name, String descriptor, Because because) {
         if (called.add(because + name + descriptor)) {

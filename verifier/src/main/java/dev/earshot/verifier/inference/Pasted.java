@@ -76,7 +76,7 @@ public final class Pasted implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private static <P extends RoundProcess<?, ?>> Protocol<P> extended(
             Protocol<P> copy, Predicate<String> kept, Object more) {
-        return copy.withClaims(spec -> {
+        return copy.withOwnClaims(spec -> {
             spec.include(copy.spec(), kept);
             ((Specification<P>) more).specify(spec);
         });

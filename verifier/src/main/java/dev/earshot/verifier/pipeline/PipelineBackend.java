@@ -107,6 +107,12 @@ public final class PipelineBackend implements VerificationBackend {
         RunSearches<?> runs = context.searches(context.system, () -> false, (claim, run) -> {});
         runs.first(runs.open(), Integer.MAX_VALUE);
         return checks.await(new ProofsToCheck(
-                context, new ObligationDecisions(Map.of()), claims, runs.broken(), any -> true, Optional.empty()));
+                context,
+                new ObligationDecisions(Map.of()),
+                claims,
+                List.of(),
+                runs.broken(),
+                any -> true,
+                Optional.empty()));
     }
 }

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  *
  * @param claims with advice on those that are open
  * @param proved what the cross-checks are to try
+ * @param provedIfTold the names of the claims that are proved of told results too
  * @param excludesRuns whether the proofs say that no run breaks the claim of this name
  * @param unexamined the claims that wait until a refuted one is mended
  * @param notes on the specification, on the branches of the code, and on what was searched
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
 record ProvisionalVerdicts(
         List<ClaimReport> claims,
         ProvedClaims proved,
+        List<String> provedIfTold,
         Predicate<String> excludesRuns,
         Set<String> unexamined,
         ReportNotes notes) {
@@ -67,6 +69,7 @@ record ProvisionalVerdicts(
                         .map(unexamined::reported)
                         .toList(),
                 proved,
+                List.of(),
                 derivation::excludesRunsAgainst,
                 unexamined.names(),
                 ReportNotes.of(SpecificationNotes.of(
@@ -77,7 +80,12 @@ record ProvisionalVerdicts(
 
     /** A copy with other verdicts and more notes. The cross-checks still try all that is proved of lock-step runs. */
     ProvisionalVerdicts with(List<ClaimReport> others, ReportNotes more) {
-        return new ProvisionalVerdicts(others, proved, excludesRuns, unexamined, notes.and(more));
+        return new ProvisionalVerdicts(others, proved, provedIfTold, excludesRuns, unexamined, notes.and(more));
+    }
+
+    /** A copy in which the claims of these names are proved of told results. */
+    ProvisionalVerdicts withProvedIfTold(List<String> names) {
+        return new ProvisionalVerdicts(claims, proved, names, excludesRuns, unexamined, notes);
     }
 
     /** Queues the search for branches that cannot be taken. Those of a sequence are told with its parts. */

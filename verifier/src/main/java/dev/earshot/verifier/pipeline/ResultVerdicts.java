@@ -4,7 +4,7 @@ import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Telling;
-import dev.earshot.specs.sequence.Sequence;
+import dev.earshot.specs.lockstep.ToldResults;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.ReportNotes;
@@ -18,6 +18,7 @@ import dev.earshot.verifier.transition.OutputReading;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -65,45 +66,57 @@ final class ResultVerdicts {
             return lockstep;
         }
         ProvisionalVerdicts derived =
-                verdicts.telling.isPossible() ? verdicts.ofToldResults() : verdicts.ofComputedResults();
+                verdicts.telling.mightHappen() ? verdicts.ofToldResults() : verdicts.ofComputedResults();
         return derived.with(
                 derived.claims(),
                 ReportNotes.of(verdicts.unverifiedNote().stream().toList()));
     }
 
     private ProvisionalVerdicts ofToldResults() {
-        List<String> concerned = telling.claims().stream()
+        List<? extends Claim<?>> required = telling.claims().stream()
                 .filter(claim -> proved.contains(claim.name()) && !justifiesTelling(claim))
-                .map(Claim::name)
-                .filter(claim -> proofs.map(it -> it.readsResults(claim)).orElse(true))
                 .toList();
-        List<String> unproved = concerned.stream()
-                .filter(claim -> !proofs.map(it -> it.holdsIfTold(claim)).orElse(false))
-                .toList();
+        List<String> unproved = names(required, claim -> !holdsIfTold(claim));
         // of a DecidingProcess the probe finds no harm that a proof excludes, so it is only asked if one is missing
         boolean isExact = DecidingProcess.class.isAssignableFrom(context.protocol.type());
-        if ((!unproved.isEmpty() || !isExact) && !telling.isOn()) {
-            return lockstep.with(lockstep.claims(), ReportNotes.of(List.of(harmNote(unproved))));
+        if ((!unproved.isEmpty() || !isExact) && !telling.mayHappen()) {
+            return telling.isPossible()
+                    ? lockstep.with(lockstep.claims(), ReportNotes.of(List.of(harmNote(unproved))))
+                    : ofComputedResults();
         }
-        List<String> held =
-                concerned.stream().filter(claim -> !unproved.contains(claim)).toList();
+        List<String> held = names(required, claim -> !unproved.contains(claim.name()));
+        List<String> restated = held.stream()
+                .filter(claim -> proofs.map(it -> it.readsResults(claim)).orElse(true))
+                .toList();
         ReportNotes notes = ReportNotes.of(note(telling.excepted(), "is claimed", "are claimed").stream()
                         .map(it -> it + " only of results that processes compute themselves, and not of told ones")
                         .toList())
-                .and(guardNote().stream().toList())
-                .andSelfChecks(note(held, "is proved", "are proved").stream()
+                .and(bypassNote().stream().toList())
+                .and(lagNote(required, held, Claim.Kind.PROPERTY))
+                .andSelfChecks(lagNote(required, held, Claim.Kind.INVARIANT))
+                .andSelfChecks(note(restated, "is proved", "are proved").stream()
                         .map(it -> it + " of told results too")
                         .toList());
-        return lockstep.with(
-                lockstep.claims().stream()
-                        .map(claim -> unproved.contains(claim.name()) ? withheld(claim) : claim)
-                        .toList(),
-                notes);
+        List<ClaimReport> claims = lockstep.claims().stream()
+                .map(claim -> unproved.contains(claim.name()) ? withheld(claim) : claim)
+                .toList();
+        return (telling.isPossible() ? lockstep : ofComputedResults())
+                .with(claims, notes)
+                .withProvedIfTold(held);
+    }
+
+    private boolean holdsIfTold(Claim<?> claim) {
+        return ToldResults.isUnaffected(claim)
+                || proofs.filter(it -> it.holdsIfTold(claim.name())).isPresent();
+    }
+
+    private static List<String> names(List<? extends Claim<?>> claims, Predicate<Claim<?>> wanted) {
+        return claims.stream().filter(wanted).map(Claim::name).toList();
     }
 
     /** All results are one output, so these two claims hold of told results if they hold of computed ones. */
     private static boolean justifiesTelling(Claim<?> claim) {
-        Object code = claim instanceof Claim.OfPair<?> pair ? pair.claim() : ((Claim.OfState<?>) claim).claim();
+        Object code = ToldResults.code(claim);
         return Consensus.agreement().getClass().isInstance(code)
                 || Consensus.irrevocability().getClass().isInstance(code);
     }
@@ -115,16 +128,36 @@ final class ResultVerdicts {
                 + " spec.allowTelling(" + quoted(unproved.isEmpty() ? List.of(harm.claim()) : unproved) + ")";
     }
 
-    /**
-     * A claim that repeats a condition of {@code output()} in other words is true by construction, and no obligation can
-     * know that it was meant of results.
-     */
-    private Optional<String> guardNote() {
-        boolean isSequence = Sequence.class.isAssignableFrom(context.protocol.type());
-        return proofs.map(ResultProofs::decidingFields)
-                .filter(fields -> fields.size() > 1 && !isSequence && !telling.isStated())
-                .map(fields -> "output() has a condition on " + String.join(" and ", fields) + ", which a told result"
-                        + " need not meet; add spec.forbidTelling() if it must, or else spec.allowTelling()");
+    /** A claim about the fields behind {@code output()} is easily taken for one about results. */
+    private Optional<String> bypassNote() {
+        return output.map(OutputReading::bypassed)
+                .filter(fields -> !fields.isEmpty())
+                .map(fields -> "a told result bypasses the fields that output() reads, so the claims about "
+                        + String.join(", ", fields) + " say nothing of it; if they must cover every result, "
+                        + forbidding());
+    }
+
+    /** The model has all processes in the same round, and an engine also tells one that is behind. */
+    private List<String> lagNote(List<? extends Claim<?>> claims, List<String> held, Claim.Kind kind) {
+        List<String> resting = names(
+                claims,
+                claim -> claim.kind() == kind
+                        && held.contains(claim.name())
+                        && !ToldResults.isUnaffected(claim)
+                        && proofs.orElseThrow().restsOnTellersRound(claim.name()));
+        return note(resting, "is proved", "are proved").stream()
+                .map(it -> it + " of a told process as it is in the teller's round; one that is told while it lags has"
+                        + " the fields of an earlier round, so if those matter, " + forbidding())
+                .toList();
+    }
+
+    /** The class may tell although the verified specification does not. */
+    private String forbidding() {
+        return "state spec.forbidTelling()"
+                + (telling.isOn()
+                        ? ""
+                        : " in the specification of " + context.protocol.name()
+                                + " itself, since that decides what its engines do");
     }
 
     /** With some claims selected, agreement may be proved without irrevocability. */
@@ -156,18 +189,27 @@ final class ResultVerdicts {
     }
 
     private ClaimReport withheld(ClaimReport claim) {
-        String example = telling.harm()
-                .filter(harm -> harm.claim().equals(claim.name()))
-                .map(harm -> ": " + harm.example())
-                .orElse("");
         Verdict unknown = new Verdict.Unknown(
                 "it is proved of the results that processes compute, but not of one that a process is told by another"
-                        + example,
+                        + example(claim.name()),
                 Optional.empty(),
                 "",
-                "state spec.forbidTelling(); or, if only computed results are meant, name the claim in"
-                        + " spec.allowTelling(\"" + claim.name() + "\")");
+                forbidding() + "; or, if only computed results are meant, name the claim in spec.allowTelling(\""
+                        + claim.name() + "\")");
         return new ClaimReport(claim.name(), claim.kind(), claim.where(), unknown, claim.scope(), claim.obligations());
+    }
+
+    /** A run in which a told result breaks the claim, in words; empty if none is found. */
+    private String example(String claim) {
+        return lockstep.proved()
+                .toldRuns(context)
+                .against(Set.of(claim))
+                .map(run -> ": "
+                        + Telling.example(
+                                run.schedule().parameters(),
+                                run.schedule().inputs(),
+                                run.violation().orElseThrow()))
+                .orElse("");
     }
 
     private ProvisionalVerdicts ofComputedResults() {

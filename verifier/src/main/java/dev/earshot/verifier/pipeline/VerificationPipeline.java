@@ -189,6 +189,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 proofs.context(),
                 proofs.decisions(),
                 provisional.proved(),
+                provisional.provedIfTold(),
                 attempt.runs().broken(),
                 provisional.excludesRuns(),
                 isPart ? Optional.empty() : Optional.of(certificates));

@@ -44,6 +44,7 @@ public final class LemmaSampling {
             }
             try {
                 Sampler.of(allowed.get(allowed.size() - 1), n)
+                        .withoutTelling()
                         .values(VALUES)
                         .runs(RUNS)
                         .seed(~context.options.validationSeed())

@@ -1,32 +1,34 @@
 package dev.earshot.verifier.results;
 
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.OutputReading;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.StatedClaim.At;
 import dev.earshot.verifier.transition.StatedClaim.Kind;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Proves what proved claims imply for the results of a run. */
@@ -51,10 +53,7 @@ public final class ResultProofs {
     private final ComposedObligations composed;
     private final ToldView view;
     private final Map<String, List<Obligation>> obligations = new HashMap<>();
-    private final Fingerprint fingerprints = new Fingerprint();
-
-    /** By fingerprint, since many claims and rounds ask the same. */
-    private final Map<ByteBuffer, Boolean> validity = new HashMap<>();
+    private final IdentityHashMap<Obligation, Boolean> alone = new IdentityHashMap<>();
 
     /**
      * For a system whose invariants are proved if any of its claims is.
@@ -78,62 +77,85 @@ public final class ResultProofs {
 
     /** Whether a proved claim is proved of told results too. */
     public boolean holdsIfTold(String claim) {
-        return obligations(claim).stream().allMatch(this::isValid);
+        return obligations(claim).stream().allMatch(this::isValid) || outputsAppearTogether();
+    }
+
+    /**
+     * Whether the proof for told results rests on more than the claim itself, and on fields that rounds change. The proof
+     * has them as in the teller's round, which a process that lags has not reached.
+     */
+    public boolean restsOnTellersRound(String claim) {
+        Set<Function> changing = system.rounds().stream()
+                .flatMap(round -> round.updates().stream())
+                .filter(update ->
+                        !update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments()))))
+                .map(Layout.Update::function)
+                .filter(function -> !output.functions().contains(function))
+                .collect(Collectors.toSet());
+        return obligations(claim).stream()
+                .filter(it -> it.claim().kind() != Kind.STEP)
+                .anyMatch(it -> !Collections.disjoint(Rewriting.functions(it.goal()), changing) && !followsAlone(it));
+    }
+
+    /**
+     * Whether induction shows that all processes have an output or none has, as where all decide in a fixed round. Then
+     * a told result changes no state, whatever the claims say of it.
+     */
+    private boolean outputsAppearTogether() {
+        String name = "all have an output, or none";
+        return solver.provesAtOnce(premises.sequent(name, premises.constants(), name, system.initially(allOrNone(0))))
+                && IntStream.range(0, system.rounds().size()).allMatch(round -> {
+                    List<Labelled> known = new ArrayList<>(premises.stepping(round));
+                    known.add(new Labelled(name, allOrNone(round)));
+                    Term after = system.after(round, allOrNone(system.places().place(round + 1)));
+                    return solver.proves(premises.sequent(name, known, name + ", after", after));
+                });
+    }
+
+    private Term allOrNone(int round) {
+        Term present = output.present().get(round);
+        return Terms.or(Terms.forAll(output.process(), present), Terms.forAll(output.process(), Terms.not(present)));
     }
 
     /** What a claim says at one round of computed results, and what must follow once results are told. */
     private record Obligation(GuidedClaim claim, int round, Term own, Term goal) {}
 
-    /** A claim must be true of told results, and its code must not throw on them. */
+    /**
+     * A claim must be true of told results, and so must its side conditions: that it does not throw, that nothing
+     * overflows, and that the logic has the values of its code.
+     */
     private List<Obligation> obligations(String name) {
         return obligations.computeIfAbsent(name, any -> {
             List<Obligation> all = new ArrayList<>();
             for (GuidedClaim claim : named(output.claims(), name).toList()) {
                 for (At at : claim.at()) {
-                    restated(name, at, At::formula)
-                            .forEach(goal -> all.add(new Obligation(claim, at.round(), at.formula(), goal)));
-                    Term evaluated = Terms.and(at.formula(), isDefined(at));
-                    restated(name, at, ResultProofs::isDefined)
-                            .forEach(goal -> all.add(new Obligation(claim, at.round(), evaluated, goal)));
+                    At told = redirected(name, at.round());
+                    add(all, claim, at.round(), at.formula(), told.formula());
+                    add(all, claim, at.round(), Terms.and(at.formula(), sideConditions(at)), sideConditions(told));
                 }
             }
             return all;
         });
     }
 
-    private static Term isDefined(At at) {
+    private At redirected(String name, int round) {
+        return named(output.redirected(), name)
+                .flatMap(claim -> claim.at(round).stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void add(List<Obligation> all, GuidedClaim claim, int round, Term own, Term told) {
+        if (isRedirected(told)) {
+            all.add(new Obligation(claim, round, own, view.of(told, round)));
+        }
+    }
+
+    private static Term sideConditions(At at) {
         return Terms.and(at.defined().stream()
-                .filter(operation -> operation.kind() == Definedness.Kind.DEFINED)
                 .map(Definedness::closed)
                 .filter(condition -> !Tautology.isFound(condition, CASES))
                 .toList());
-    }
-
-    /**
-     * A claim may reach an output through {@code output()}, or through the fields behind it. It must hold if only the
-     * former shows a told result, if the latter do, and if only those fields do that the monitor of a run sets.
-     *
-     * @param part selects what is restated of the claim
-     */
-    private Stream<Term> restated(String name, At at, Function<At, Term> part) {
-        Term stated = part.apply(at);
-        Stream<Term> ofCalls = named(output.redirected(), name)
-                .flatMap(it -> it.at(at.round()).stream())
-                .map(part)
-                .filter(ResultProofs::isRedirected)
-                .map(formula -> view.ofRedirected(formula, at.round()));
-        Stream<Term> ofMixture = view.ofMixedFields(stated, at.round(), this::isValidInAllStates).stream();
-        return Stream.of(Stream.of(view.ofFields(stated, at.round())), ofCalls, ofMixture)
-                .flatMap(goals -> goals)
-                .filter(goal -> !goal.equals(stated))
-                .distinct();
-    }
-
-    private boolean isValidInAllStates(Term formula) {
-        String name = "the fields of a told result";
-        return validity.computeIfAbsent(
-                ByteBuffer.wrap(fingerprints.of(formula)),
-                any -> solver.provesAtOnce(premises.sequent(name, premises.constants(), name, formula)));
     }
 
     private static boolean isRedirected(Term formula) {
@@ -145,20 +167,33 @@ public final class ResultProofs {
         return claims.stream().filter(claim -> claim.name().equals(name));
     }
 
-    /** Most claims imply their own restatement. The others may use all that is proved. */
+    private static Labelled own(Obligation it) {
+        return new Labelled(it.claim().name() + ", as computed", it.own());
+    }
+
+    private static String name(Obligation it) {
+        return "if told: " + it.claim().name();
+    }
+
+    /** Whether the claim implies its own restatement, as most do. */
+    private boolean followsAlone(Obligation it) {
+        return alone.computeIfAbsent(it, any -> {
+            List<Labelled> few = new ArrayList<>(premises.constants());
+            few.add(own(it));
+            return solver.provesAtOnce(new Sequent(name(it), few, new Labelled(name(it), it.goal())));
+        });
+    }
+
+    /** The other claims may use all that is proved. */
     private boolean isValid(Obligation it) {
-        int round = it.round();
-        Labelled own = new Labelled(it.claim().name() + ", as computed", it.own());
-        List<Labelled> few = new ArrayList<>(premises.constants());
-        few.add(own);
-        String name = "if told: " + it.claim().name();
-        if (solver.provesAtOnce(new Sequent(name, few, new Labelled(name, it.goal())))) {
+        if (followsAlone(it)) {
             return true;
         }
+        int round = it.round();
         List<Labelled> all = new ArrayList<>(it.claim().kind() == Kind.STEP ? across(round) : premises.at(round));
-        all.add(own);
+        all.add(own(it));
         all.addAll(stated(round, isProved, Kind.PROPERTY, Kind.PROPERTY_SINCE_START));
-        Sequent single = premises.sequent(name, all, name, it.goal());
+        Sequent single = premises.sequent(name(it), all, name(it), it.goal());
         return solver.proves(single)
                 || composed.withEarlierRounds(round, single)
                         .filter(solver::proves)
@@ -201,14 +236,6 @@ public final class ResultProofs {
                 .filter(claim -> claim.at().stream()
                         .anyMatch(at -> !Collections.disjoint(Rewriting.functions(at.formula()), output.functions())))
                 .map(GuidedClaim::name)
-                .toList();
-    }
-
-    /** The fields on which it depends whether a process has an output. */
-    public List<String> decidingFields() {
-        return system.variables().stream()
-                .filter(variable -> !Collections.disjoint(variable.functions(), output.deciding()))
-                .map(StateVariable::name)
                 .toList();
     }
 

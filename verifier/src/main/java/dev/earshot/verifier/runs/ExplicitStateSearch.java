@@ -275,7 +275,7 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements RunSear
             return Optional.empty();
         }
         try {
-            return Optional.of(Explorer.explore(
+            return Optional.of(Explorer.exploreWithoutTelling(
                     protocol,
                     group.withClaims(claims.toArray(String[]::new))
                             .withRounds(length)

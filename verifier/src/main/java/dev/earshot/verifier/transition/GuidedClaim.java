@@ -72,7 +72,8 @@ public record GuidedClaim(Kind kind, String name, CodePlace where, List<At> at, 
         return new GuidedClaim(kind, name, where, at, other);
     }
 
-    GuidedClaim map(UnaryOperator<Term> change) {
+    /** This claim with its terms changed. */
+    public GuidedClaim map(UnaryOperator<Term> change) {
         return new GuidedClaim(
                 kind,
                 name,

@@ -19,12 +19,12 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param process the variable of {@code present}
  * @param present by the place of a round, whether the process has an output at its start
- * @param values by the place of a round, the output that the process has then, if any
  * @param functions the state functions on which an output depends
  * @param claims those of the specification, and the goal of each termination under its name. What is known about null
  *     references has not simplified them
- * @param redirected the claims again, with the output of {@link #SOURCE source(p)} for each {@code p.output()}, and further times
- *     for the methods to which that may delegate. None if results cannot be told, or if the output is simply a field
+ * @param redirected the claims again, where they read the result of each p at {@link #SOURCE source(p)}; none if results
+ *     cannot be told
+ * @param bypassed the names of the fields that both {@code output()} and a claim read, if results can be told
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
  * @hidden
@@ -34,10 +34,10 @@ import org.jspecify.annotations.NullMarked;
 public record OutputReading(
         Var process,
         List<Term> present,
-        List<Datum> values,
         Set<Function> functions,
         List<GuidedClaim> claims,
         List<GuidedClaim> redirected,
+        List<String> bypassed,
         Optional<GuidedClaim> agreement,
         Optional<GuidedClaim> irrevocability) {
     /** The process whose output is the result of p: p itself, or the one that has told it. */
@@ -46,10 +46,10 @@ public record OutputReading(
     /** Copies the collections. */
     public OutputReading {
         present = List.copyOf(present);
-        values = List.copyOf(values);
         functions = Set.copyOf(functions);
         claims = List.copyOf(claims);
         redirected = List.copyOf(redirected);
+        bypassed = List.copyOf(bypassed);
     }
 
     /** The state functions that decide whether a process has an output. */
@@ -60,22 +60,15 @@ public record OutputReading(
                 .collect(Collectors.toSet());
     }
 
-    /** The fields of the system that an output reads, wholly or in part. */
-    public List<StateVariable> fields(RoundSystem system) {
-        return system.variables().stream()
-                .filter(field -> field.functions().stream().anyMatch(functions::contains))
-                .toList();
-    }
-
     /** The reading with its terms changed. */
     public OutputReading map(UnaryOperator<Term> change) {
         return new OutputReading(
                 process,
                 present.stream().map(change).toList(),
-                values.stream().map(value -> value.map(change)).toList(),
                 functions,
                 claims.stream().map(claim -> claim.map(change)).toList(),
                 redirected.stream().map(claim -> claim.map(change)).toList(),
+                bypassed,
                 agreement.map(claim -> claim.map(change)),
                 irrevocability.map(claim -> claim.map(change)));
     }

@@ -11,6 +11,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sampler;
+import dev.earshot.specs.toy.ToyPriceVote;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.SecondSolver;
 import dev.earshot.verifier.ToyBudget;
@@ -169,6 +170,7 @@ class RequiredCheckTest {
                 context,
                 decisions,
                 proved,
+                List.of(),
                 Map.of(run.violation().orElseThrow().claim(), run),
                 proved.names()::contains,
                 Optional.of(decisions.certificates()));
@@ -187,6 +189,10 @@ class RequiredCheckTest {
                 proved = ProvedClaims.of(List.of(TRUE_CLAIM, FALSE_CLAIM));
                 yield new Planted(() -> resultOf(row), '"' + FALSE_CLAIM + "\" of Listener is proved for all n, but");
             }
+            case TOLD_RESULTS ->
+                new Planted(
+                        () -> CrossCheckRunner.resultOf(row.of(subject()), limitIfTold(), new CheckCoverage()),
+                        '"' + ToyPriceVote.LIMIT + "\" of ToyPriceVote is proved for all n, but");
             case BOUNDED_CHECK -> {
                 decisions = provisionalDecisions();
                 yield new Planted(() -> resultOf(row), "counts as proved, but its small groups were not searched");
@@ -218,6 +224,27 @@ class RequiredCheckTest {
                 yield new Planted(() -> resultOf(row), "the second solver contradicts a proof");
             }
         };
+    }
+
+    /** A claim that only computed results satisfy is taken for proved of told ones. */
+    private ProofsToCheck limitIfTold() {
+        Protocol<ToyPriceVote> priced = ToyPriceVote.claiming(ToyPriceVote::claimLimit);
+        RoundSystem system = Reader.create().read(priced).orElseThrow().model();
+        return new ProofsToCheck(
+                new ObligationContext<>(
+                        priced,
+                        system,
+                        system,
+                        new ProtocolCodeDigests(priced),
+                        results,
+                        scheduler,
+                        setup(secondAnswer)),
+                decisions,
+                ProvedClaims.all(system),
+                List.of(ToyPriceVote.LIMIT),
+                Map.of(),
+                any -> true,
+                Optional.empty());
     }
 
     /** The proof of a second good round, in which both rounds have the same heard-of sets. */

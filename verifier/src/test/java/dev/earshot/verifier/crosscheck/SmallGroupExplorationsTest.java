@@ -20,6 +20,7 @@ import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.proof.AllowedGroups;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.store.TaskResultCache;

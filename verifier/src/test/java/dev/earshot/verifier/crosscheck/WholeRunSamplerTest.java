@@ -27,6 +27,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.proof.AllowedGroups;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

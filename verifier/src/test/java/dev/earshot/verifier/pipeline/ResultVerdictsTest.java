@@ -26,8 +26,11 @@ import dev.earshot.verifier.report.ClosingSentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the verdicts on lock-step runs say of first outputs and of told results. */
 @Tag("medium")
@@ -35,6 +38,8 @@ class ResultVerdictsTest {
     private static final String REVOCABLE =
             "\"agreement\" compares the outputs of one round, so results can still differ"
                     + " if an output changes; claim Consensus.irrevocability() as well";
+
+    private static final String SOME_RUN = ": with the inputs [0-9,]+ it is false once p[0-9] is told the result [0-9]";
 
     /** Puts out 7 once it has heard anybody, unless that is more than its budget, which may grow. */
     static final class Budget extends RoundProcess<Integer, Integer> {
@@ -84,7 +89,7 @@ class ResultVerdictsTest {
             public void specify(Spec<Budget> spec) {
                 spec.invariant(
                         LIMIT,
-                        g -> g.forAll(p -> p.price().isEmpty() || p.price().get() <= p.budget));
+                        g -> g.forAll(p -> p.output().isEmpty() || p.output().get() <= p.budget));
             }
         }
     }
@@ -200,17 +205,17 @@ class ResultVerdictsTest {
         return report.claims().stream().filter(it -> !it.verdict().isGood()).toList();
     }
 
-    private static void assertWithheld(Report report, String why) {
+    /** @param example the run that the verdict describes, as a pattern */
+    private static void assertWithheld(Report report, String example) {
         assertThat(open(report)).singleElement().satisfies(claim -> {
             assertThat(claim.name()).isEqualTo(LIMIT);
-            assertThat(claim.verdict())
-                    .isEqualTo(new Verdict.Unknown(
-                            "it is proved of the results that processes compute, but not of one that a process is told"
-                                    + " by another" + why,
-                            Optional.empty(),
-                            "",
-                            "state spec.forbidTelling(); or, if only computed results are meant, name the claim in"
-                                    + " spec.allowTelling(\"" + LIMIT + "\")"));
+            Verdict.Unknown unknown = (Verdict.Unknown) claim.verdict();
+            assertThat(unknown.why())
+                    .matches("it is proved of the results that processes compute, but not of one that a process is told"
+                            + " by another" + example);
+            assertThat(unknown.hint())
+                    .isEqualTo("state spec.forbidTelling(); or, if only computed results are meant, name the claim in"
+                            + " spec.allowTelling(\"" + LIMIT + "\")");
         });
         assertThat(report.exitCode()).isEqualTo(2);
     }
@@ -245,7 +250,7 @@ class ResultVerdictsTest {
                     ToyPriceVote.claimLimit(spec);
                     spec.allowTelling();
                 })),
-                ": with the inputs 2,0,2,2 it is false once p1 is told the result 2");
+                SOME_RUN);
     }
 
     @Tag("heavy")
@@ -283,36 +288,17 @@ class ResultVerdictsTest {
                 verify(budget(spec -> spec.invariant(
                         LIMIT,
                         g -> g.forAll(p -> p.output().isEmpty() || p.output().get() <= p.budget)))),
-                "");
-    }
-
-    @Test
-    void nor_is_one_that_asks_the_method_behind_output_and_a_note_names_the_condition() {
-        Report report = verify(Protocol.of(Budget::new, spec -> {
-            new Budget.Claims().specify(spec);
-            spec.property("agreement", Consensus.agreement());
-            spec.step("irrevocability", Consensus.irrevocability());
-        }));
-
-        assertWithheld(report, "");
-        assertThat(notes(report))
-                .containsExactly("output() has a condition on budget and heard, which a told result need not meet; add"
-                        + " spec.forbidTelling() if it must, or else spec.allowTelling()");
+                SOME_RUN);
     }
 
     @Test
     void nor_is_one_that_reads_the_condition_through_a_method_that_output_calls() {
-        List<Specification<Budget>> spellings = List.of(
-                spec -> spec.invariant(
+        assertWithheld(
+                verify(budget(spec -> spec.invariant(
                         LIMIT,
                         g -> g.forAll(p -> p.output().isEmpty()
-                                || p.output().get() <= p.limit().get())),
-                spec -> spec.invariant(
-                        LIMIT,
-                        g -> g.forAll(p -> p.price().isEmpty()
-                                || p.price().get() <= p.limit().get())));
-
-        spellings.forEach(claim -> assertWithheld(verify(budget(claim)), ""));
+                                || p.output().get() <= p.limit().get())))),
+                SOME_RUN);
     }
 
     @Tag("heavy")
@@ -339,16 +325,159 @@ class ResultVerdictsTest {
                 .when(PerRound.complete())
                 .then("who can pay has the price", g -> g.forAll(p -> p.output().isPresent() == (7 <= p.budget)))));
 
-        assertWithheld(report, "");
+        assertWithheld(report, SOME_RUN);
     }
 
     @Test
-    void nor_is_one_that_reads_the_fields_behind_the_output() {
-        Report report = verify(budget(spec -> spec.step(
-                LIMIT,
-                (before, after) -> before.forAll(p -> p.heard || !after.at(p).heard || before.heardCount(p) > 0))));
+    void a_claim_about_the_fields_behind_the_output_is_proved_and_one_note_says_what_bypasses_them() {
+        Report report = verify(budget(spec -> {
+            spec.invariant(
+                    LIMIT, g -> g.forAll(p -> p.price().isEmpty() || p.price().get() <= p.budget));
+            spec.step(
+                    "it hears first",
+                    (before, after) -> before.forAll(p -> p.heard || !after.at(p).heard || before.heardCount(p) > 0));
+        }));
 
-        assertThat(open(report)).extracting(ClaimReport::name).containsExactly(LIMIT);
+        assertThat(report.exitCode()).isZero();
+        assertThat(notes(report))
+                .containsExactly("a told result bypasses the fields that output() reads, so the claims about budget,"
+                        + " heard say nothing of it; if they must cover every result, state spec.forbidTelling()");
+    }
+
+    @Test
+    void there_is_no_such_note_if_claims_only_call_output_or_nobody_is_told() {
+        assertThat(notes(verify(budget(spec ->
+                        spec.invariant("seven", g -> g.forAll(p -> p.output().orElse(7) == 7))))))
+                .isEmpty();
+        assertThat(notes(verify(Protocol.of(Budget::new, spec -> {
+                    spec.invariant(LIMIT, g -> g.forAll(p -> p.price().isEmpty() || 7 <= p.budget));
+                    spec.allowTelling();
+                    spec.forbidTelling();
+                }))))
+                .isEmpty();
+    }
+
+    @Test
+    void a_note_names_a_property_that_a_process_which_lags_need_not_have() {
+        Report report = verify(Protocol.of(Counter::new, spec -> {
+            spec.invariant("all have counted", g -> g.forAll(p -> !p.decided() || g.forAll(q -> q.hasCounted)));
+            spec.property("who decides has counted", g -> g.forAll(p -> !p.decided() || p.hasCounted));
+            spec.invariant("it is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
+            spec.allowTelling();
+        }));
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(notes(report))
+                .containsExactly(
+                        "\"who decides has counted\" is proved of a told process as it is in the teller's round;"
+                                + " one that is told while it lags has the fields of an earlier round, so if those matter, state"
+                                + " spec.forbidTelling()");
+    }
+
+    /** Counts its messages in every round, and decides 1 if there are any. */
+    static final class Counter extends DecidingProcess<Integer, Integer> {
+        boolean hasCounted;
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Count());
+        }
+
+        final class Count extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(1);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                hasCounted = true;
+                if (!in.isEmpty()) {
+                    decide(1);
+                }
+            }
+        }
+    }
+
+    /** Decides 1 if its limit allows that. Its own claims do not mind telling. */
+    static final class Shopper extends DecidingProcess<Integer, Integer> {
+        int limit;
+
+        @Override
+        protected void init(Integer input) {
+            limit = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Buy());
+        }
+
+        final class Buy extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (limit >= 1) {
+                    decide(1);
+                }
+            }
+        }
+
+        static final class Claims implements Specification<Shopper> {
+            @Override
+            public void specify(Spec<Shopper> spec) {
+                spec.invariant("the price is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
+                spec.property("agreement", Consensus.agreement());
+                spec.step("irrevocability", Consensus.irrevocability());
+            }
+        }
+    }
+
+    private static void claimLimit(Spec<Shopper> spec) {
+        spec.invariant(LIMIT, g -> g.forAll(p -> !p.decided() || p.decision() <= p.limit));
+    }
+
+    static Stream<Protocol<Shopper>> testsOfShopper() {
+        Protocol<Shopper> shipped = Protocol.of(Shopper::new);
+        return Stream.of(
+                shipped.withClaims(spec -> {
+                    spec.include(shipped.spec(), name -> true);
+                    claimLimit(spec);
+                }),
+                shipped.withClaims(ResultVerdictsTest::claimLimit).fixed(),
+                Protocol.of(Shopper::new, spec -> {
+                    spec.include(shipped.spec(), name -> true);
+                    claimLimit(spec);
+                    spec.forbidTelling();
+                }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("testsOfShopper")
+    void no_proof_rests_on_telling_being_off_if_the_class_itself_tells(Protocol<Shopper> tested) {
+        assertThat(tested.telling().isOn()).isFalse();
+
+        assertThat(open(verify(tested))).singleElement().satisfies(claim -> {
+            assertThat(claim.name()).isEqualTo(LIMIT);
+            assertThat(((Verdict.Unknown) claim.verdict()).hint())
+                    .startsWith("state spec.forbidTelling() in the specification of Shopper itself");
+        });
+    }
+
+    @Test
+    void claims_that_stand_for_those_of_the_class_may_switch_it_off() {
+        Protocol<Shopper> shipped = Protocol.of(Shopper::new);
+        Protocol<Shopper> edited = shipped.withOwnClaims(spec -> {
+            spec.include(shipped.spec(), name -> true);
+            claimLimit(spec);
+        });
+
+        assertThat(verify(edited).exitCode()).isZero();
     }
 
     @Test

@@ -49,6 +49,7 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
 
     private final boolean repeats;
     private final Outputs<P> outputs;
+    private final ToldClaims<P> told;
     private final SearchSpace<P> plan;
     /** Null until a large search has given this a state. */
     private CheckedProjections<P> projections;
@@ -75,13 +76,16 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         this.values = ValueSymmetry.of(plan, layout);
         this.repeats = plan.doubt().isPresent();
         this.outputs = new Outputs<>(plan, values);
+        this.told = new ToldClaims<>(setup, plan.conditions());
         for (int i = 0; i < setup.claims().size(); i++) {
             (setup.claims().get(i).kind() == Claim.Kind.STEP ? onSteps : onStates).add(i);
             Object code = setup.claims().get(i) instanceof Claim.OfState<P> state
                     ? state.claim()
                     : ((Claim.OfPair<P>) setup.claims().get(i)).claim();
             trials.add(plan.permutesNames() && !plan.conditions().of(code).numbers() ? null : values);
-            pieces.add(new StepPieces<>(layout, before, now, plan.remembersClaims()));
+            // what a process may be told depends on the others
+            boolean isLocal = !told.has(setup.claims().get(i).name());
+            pieces.add(new StepPieces<>(layout, before, now, plan.remembersClaims() && isLocal));
         }
     }
 
@@ -213,7 +217,7 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
             return it.kind() != Claim.Kind.REACHABLE;
         }
         if (it instanceof Claim.OfState<P> ofState) {
-            return holds(ofState.name(), ofState.where(), ofState.claim(), state, shift);
+            return holds(it.name(), it.where(), withTold(it.name(), ofState.claim()), state, shift);
         }
         PairClaim<P> pair = ((Claim.OfPair<P>) it).claim();
         if (classes == null) {
@@ -221,7 +225,12 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         } else {
             pool.fillInitial(initial, classes.representative(state[layout.initialClass()]), 0);
         }
-        return holds(it.name(), it.where(), here -> pair.holds(initial, here), state, shift);
+        return holds(it.name(), it.where(), withTold(it.name(), here -> pair.holds(initial, here)), state, shift);
+    }
+
+    /** The condition, which must also hold of told results if the claim or the good round of this name must. */
+    public StateClaim<P> withTold(String name, StateClaim<P> claim) {
+        return told.has(name) ? here -> claim.holds(here) && told.hold(name, initial, here) : claim;
     }
 
     /** Whether a condition holds of the state, whatever its round; it must not depend on the number of the round. */
@@ -369,12 +378,12 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         int questions = pool.coordinatorQuestions();
         Heartbeat.beat();
         try {
-            boolean holds = it.claim().holds(before, now);
+            boolean holds = holdsInStep(it);
             checkAsked();
             if (shift == 0) {
                 remembered.end(holds, questions != pool.coordinatorQuestions());
             }
-            if (repeats && it.claim().holds(before, now) != holds) {
+            if (repeats && holdsInStep(it) != holds) {
                 throw doesNotRepeat(it.name());
             }
             return holds;
@@ -387,5 +396,9 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
             checkAsked();
             throw ProtocolException.ofClaim(it.name(), it.where(), round, e);
         }
+    }
+
+    private boolean holdsInStep(Claim.OfPair<P> step) {
+        return step.claim().holds(before, now) && told.hold(step.name(), before, now);
     }
 }

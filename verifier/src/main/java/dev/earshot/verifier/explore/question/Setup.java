@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *
  * @param origin where runs start if not in the initial states: a schedule with a start, the coordinators that stay, and
  *     no rounds
+ * @param tells whether claims are also checked on told results, if those may happen
  * @hidden
  */
 @Internal
@@ -39,7 +40,8 @@ public record Setup<P extends RoundProcess<?, ?>>(
         List<Claim<P>> claims,
         List<GoodPhases<P>> terminations,
         List<Assumption<P>> assumptions,
-        Optional<Schedule> origin) {
+        Optional<Schedule> origin,
+        boolean tells) {
     public static <P extends RoundProcess<?, ?>> Setup<P> of(Protocol<P> protocol, ExplorationOptions options) {
         List<Claim<P>> all = protocol.spec().claims();
         List<GoodPhases<P>> terminations = protocol.spec().terminations();
@@ -65,7 +67,8 @@ public record Setup<P extends RoundProcess<?, ?>>(
                         .filter(phases -> isAsked(options, phases.name()))
                         .toList(),
                 assumed,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /**
@@ -90,7 +93,8 @@ public record Setup<P extends RoundProcess<?, ?>>(
                         .toList(),
                 List.of(),
                 assumptions(protocol, options),
-                Optional.of(origin));
+                Optional.of(origin),
+                false);
     }
 
     /** The assumptions that the options do not drop. */
@@ -121,7 +125,12 @@ public record Setup<P extends RoundProcess<?, ?>>(
 
     /** The same without claims but the goals of good phases. */
     public Setup<P> withoutClaims() {
-        return new Setup<>(protocol, options, domain, List.of(), terminations, assumptions, origin);
+        return new Setup<>(protocol, options, domain, List.of(), terminations, assumptions, origin, tells);
+    }
+
+    /** The same with or without told results. */
+    public Setup<P> telling(boolean tells) {
+        return new Setup<>(protocol, options, domain, claims, terminations, assumptions, origin, tells);
     }
 
     private static boolean isAsked(ExplorationOptions options, String claim) {

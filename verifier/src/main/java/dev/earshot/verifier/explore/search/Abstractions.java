@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore.search;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.tracing.TracedProtocol;
 import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.claims.ToldClaims;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.DeadFields;
 import dev.earshot.verifier.explore.state.FieldTrace;
@@ -80,7 +81,7 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
 
         Copy(TracedProtocol<P> traced, Sight expected) {
             this.traced = traced;
-            this.ofCopy = Setup.of(traced.protocol(), setup.options());
+            this.ofCopy = Setup.of(traced.protocol(), setup.options()).telling(setup.tells());
             this.conditions = new ConditionFacts(ofCopy.protocol(), ofCopy.domain());
             this.dead = DeadFields.none(traced.protocol());
             this.expected = expected;
@@ -182,6 +183,7 @@ final class Abstractions<P extends RoundProcess<?, ?>> {
         ranks = search.plan().clocks() == null ? null : refiner.ranked().orElse(null);
         Sight seen = Sight.of(search, setup.claims().size());
         copy = TracedProtocol.of(setup.protocol())
+                .filter(any -> new ToldClaims<>(setup, conditions).areTraceable())
                 .map(traced -> new Copy(traced, seen))
                 .orElse(null);
         stage = copy == null ? Stage.LARGE : Stage.LEARNING;

@@ -4,6 +4,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.verifier.explore.claims.ClaimChecks;
 import dev.earshot.verifier.explore.claims.Findings;
 import dev.earshot.verifier.explore.hearing.Expander;
@@ -221,7 +222,8 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
     /** Whether the claim of a good round holds of the state at its end. */
     boolean holds(GoodPhases<P> phases, int link, int[] state) {
         GoodPhases.Link<P> it = phases.links().get(link);
-        return alike(it.reached(), state, at -> checks.holds(it.reached(), it.where(), it.claim(), at));
+        StateClaim<P> claim = checks.withTold(phases.nameOf(it), it.claim());
+        return alike(it.reached(), state, at -> checks.holds(it.reached(), it.where(), claim, at));
     }
 
     private interface OfState {

@@ -8,6 +8,7 @@ import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.answer.StateGraph;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.claims.ToldClaims;
 import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
@@ -120,7 +121,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         this.scale = scale;
 
         this.deadline = new Deadline(setup.options());
-        this.refiner = new Refiner(setup, this.code, seesPhases && forgets, deadline);
+        boolean readsPhases = seesPhases && forgets && new ToldClaims<>(setup, conditions).showTheirUseOfRounds();
+        this.refiner = new Refiner(setup, this.code, readsPhases, deadline);
         this.abstractions = new Abstractions<>(setup, this.code, conditions, refiner, scale);
         this.classes = forgets && setup.origin().isEmpty();
     }

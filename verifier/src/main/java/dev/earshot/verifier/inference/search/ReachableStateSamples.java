@@ -260,6 +260,7 @@ final class ReachableStateSamples {
 
         private boolean breaksClaim(Protocol<P> sampled) {
             return Sampler.of(sampled, n)
+                    .withoutTelling()
                     .partitionEvery(0)
                     .values(VALUES)
                     .seed(seed)

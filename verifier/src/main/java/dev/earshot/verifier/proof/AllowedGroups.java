@@ -1,4 +1,4 @@
-package dev.earshot.verifier.crosscheck;
+package dev.earshot.verifier.proof;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
@@ -6,7 +6,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -22,12 +21,12 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds parameters that the constraints allow in a group of any size, for the cross-checks.
+ * Finds parameters that the constraints allow in a group of any size, for runs of the real code.
  *
  * @param <P> the processes
  */
 @NullMarked
-final class AllowedGroups<P extends RoundProcess<?, ?>> {
+public final class AllowedGroups<P extends RoundProcess<?, ?>> {
     /** So many small values of the parameters are drawn, or fewer once so many are allowed. */
     private static final int DRAWS = 200;
 
@@ -41,14 +40,15 @@ final class AllowedGroups<P extends RoundProcess<?, ?>> {
      * @param smallest the sizes of the smallest groups that the constraints allow, ascending
      * @param solved by size, parameters that the solver finds; asked only if no small ones are allowed
      */
-    AllowedGroups(Instances<P> instances, List<Integer> smallest, IntFunction<Optional<Map<String, Integer>>> solved) {
+    public AllowedGroups(
+            Instances<P> instances, List<Integer> smallest, IntFunction<Optional<Map<String, Integer>>> solved) {
         this.instances = instances;
         this.smallest = List.copyOf(smallest);
         this.solved = solved;
     }
 
     /** The groups that the constraints of this system allow. */
-    static <P extends RoundProcess<?, ?>> AllowedGroups<P> of(ObligationContext<P> context) {
+    public static <P extends RoundProcess<?, ?>> AllowedGroups<P> of(ObligationContext<P> context) {
         return new AllowedGroups<>(context.instances, context.session.groups().allowed(), n -> solve(context, n));
     }
 
@@ -72,12 +72,12 @@ final class AllowedGroups<P extends RoundProcess<?, ?>> {
         return Optional.of(values);
     }
 
-    List<Integer> smallest() {
+    public List<Integer> smallest() {
         return smallest;
     }
 
     /** The protocol with the least and with the greatest of all small parameters that a small group allows. */
-    List<Protocol<P>> extremes(int n) {
+    public List<Protocol<P>> extremes(int n) {
         List<Protocol<P>> allowed = instances.among(n);
         if (allowed.isEmpty()) {
             return bySolver(n);
@@ -86,7 +86,7 @@ final class AllowedGroups<P extends RoundProcess<?, ?>> {
     }
 
     /** Up to three allowed instances: those with the greatest, the least and middling parameters of some that are drawn. */
-    List<Protocol<P>> varied(int n) {
+    public List<Protocol<P>> varied(int n) {
         SplittableRandom random = new SplittableRandom(n);
         Set<Map<String, Integer>> tried = new LinkedHashSet<>();
         List<Protocol<P>> allowed = new ArrayList<>();
@@ -125,7 +125,7 @@ final class AllowedGroups<P extends RoundProcess<?, ?>> {
     }
 
     /** As in {@code n=4 f=1}. */
-    static String name(int n, Protocol<?> instance) {
+    public static String name(int n, Protocol<?> instance) {
         StringBuilder text = new StringBuilder("n=" + n);
         instance.parameters()
                 .forEach((name, value) ->
