@@ -299,7 +299,9 @@ final class World {
         parameters.values().forEach(value -> numbers.add((long) value));
         numbers.add((long) round());
         for (long number : numbers) {
-            for (long k = number - 2; k <= number + 2; k++) {
+            // the steps are counted, since a bound beside the end of long would wrap around
+            for (int step = -2; step <= 2; step++) {
+                long k = number + step;
                 if (Drawing.within(int.class, k) == k) {
                     coordinators.put((int) k, random.nextInt(n));
                 }
