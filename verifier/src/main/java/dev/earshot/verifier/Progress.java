@@ -68,6 +68,14 @@ public interface Progress {
     default void inferring() {}
 
     /**
+     * The search has given up a goal, and begins again round by round, with a new budget.
+     *
+     * @hidden
+     */
+    @Internal
+    default void inferringByRounds() {}
+
+    /**
      * The search for invariants works on this obligation, until the next call or {@link #searched}.
      *
      * @param percentLeft of its budget, whenever it is asked

@@ -211,6 +211,12 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
                 + ": no counterexample yet, among short runs; inferring invariants (--no-infer skips this)");
     }
 
+    @Override
+    public void inferringByRounds() {
+        stage = "inferring invariants";
+        progress.say("so far   " + protocol.name() + ": inference tries again, round by round");
+    }
+
     /** The verdicts come later, so the line avoids their words. */
     static String soFar(String protocol, List<ObligationReport> obligations, boolean isRefuted) {
         String count = Words.count(obligations.size(), "obligation");

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** Tells the goal of a search, and each claim whose last open obligation it closes. */
 final class InferenceProgress implements InvariantSearchListener {
@@ -30,7 +29,7 @@ final class InferenceProgress implements InvariantSearchListener {
 
     private final ObligationContext<?> stated;
     private final long effort;
-    private final List<InvariantSearch.Invariant> known;
+    private final InferredLemmas known;
     private final List<ProofObligation> open;
     private final Consumer<Suspicion> suspected;
     private final BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed;
@@ -39,7 +38,7 @@ final class InferenceProgress implements InvariantSearchListener {
     private int lemmasGivenUp;
 
     /**
-     * @param known the invariants that the search starts from
+     * @param known the lemmas that the search starts from
      * @param decided the obligations with these
      * @param suspected is given each sign that a claim is false, perhaps many times
      * @param failed is given the first goal that the search gives up
@@ -47,7 +46,7 @@ final class InferenceProgress implements InvariantSearchListener {
     InferenceProgress(
             ObligationContext<?> stated,
             long effort,
-            List<InvariantSearch.Invariant> known,
+            InferredLemmas known,
             ObligationDecisions decided,
             Consumer<Suspicion> suspected,
             BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed) {
@@ -66,8 +65,7 @@ final class InferenceProgress implements InvariantSearchListener {
 
     /** The known lemmas, and these. */
     InferredLemmas with(List<InvariantSearch.Invariant> invariants, List<InvariantSearch.GoodRoundLemma> steps) {
-        return InferredLemmas.of(
-                Stream.concat(known.stream(), invariants.stream()).toList(), steps, stated.system);
+        return known.and(InferredLemmas.of(invariants, steps, stated.system));
     }
 
     @Override
@@ -98,8 +96,7 @@ final class InferenceProgress implements InvariantSearchListener {
 
     @Override
     public void givesUp(InvariantSearch.FirstOpenGoal goal, InvariantSearch.StopReason reason) {
-        // after a search from saved lemmas, one without them follows
-        if (known.isEmpty() && !stated.scheduler.isCancelled()) {
+        if (!stated.scheduler.isCancelled()) {
             failed.accept(goal, reason);
         }
     }

@@ -27,14 +27,15 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +55,18 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     interface GivenUp {
         void accept(InvariantSearch.FirstOpenGoal open, Optional<Trace> step, String advice);
     }
+
+    /**
+     * A search that has ended.
+     *
+     * @param fault the note on an exception that has ended it
+     * @param proofs decides all obligations with its lemmas, which takes effort
+     */
+    private record Search<P extends RoundProcess<?, ?>>(
+            boolean hasClosedAny,
+            boolean hasFailedComposed,
+            Optional<String> fault,
+            Supplier<SystemProofs<P>> proofs) {}
 
     /** @param findsRun searches a run against a claim for this reason; one ends the inference */
     InvariantStrengthening(
@@ -85,7 +98,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
 
     /**
      * Searches invariants, and proves them. A search from saved lemmas comes first. If it leaves something open, the
-     * search without them follows, so that no file loses a proof.
+     * search without them follows, so that no file loses a proof. If that gives up a composed goal, a pass by rounds is last.
      */
     SystemProofs<P> searched(SavedLemmas<P> saved) {
         if (!stated.scheduler.isCancelled()) {
@@ -95,43 +108,83 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         if (extended.filter(SystemProofs::isAllProved).isPresent()) {
             return extended.get();
         }
-        SystemProofs<P> anew = searchedFrom(List.of(), stated.system, before);
-        return extended.filter(it -> anew.unproved().containsAll(it.unproved())).orElse(anew);
+        SystemProofs<P> start = new SystemProofs<>(stated, before);
+        Search<P> anew = search(start, InvariantSearch.Pass.BY_PHASES, this::tellOpen);
+        SystemProofs<P> proved = anew.proofs().get();
+        SystemProofs<P> best = extended.filter(it -> proved.unproved().containsAll(it.unproved()))
+                .orElse(proved);
+        return anew.hasFailedComposed() && !best.isAllProved() ? searchedByRounds(best) : best;
     }
 
-    /** Searches the invariants that a system lacks which has the known ones, and these decisions. */
-    SystemProofs<P> searchedFrom(
-            List<InvariantSearch.Invariant> known, RoundSystem system, ObligationDecisions decided) {
+    /** Goes on from the lemmas of a file. Nobody is told of a failure, since the search without them follows. */
+    SystemProofs<P> searchedFrom(SystemProofs<P> known) {
+        return search(known, InvariantSearch.Pass.BY_PHASES, (open, reason) -> {})
+                .proofs()
+                .get();
+    }
+
+    /**
+     * Goes on from these proofs without composing rounds, with a new budget. A composed goal takes many lemmas at a time, and a
+     * false one among them undoes the choice. The result counts only if it proves more, and all that was proved.
+     */
+    private SystemProofs<P> searchedByRounds(SystemProofs<P> known) {
+        if (stated.scheduler.isCancelled()) {
+            return known;
+        }
+        stated.progress.inferringByRounds();
+        Search<P> again = search(known, InvariantSearch.Pass.BY_ROUNDS, (open, reason) -> {});
+        if (!again.hasClosedAny()) {
+            List<String> notes = Stream.concat(known.notes().stream(), again.fault().stream())
+                    .toList();
+            return new SystemProofs<>(known.context(), known.decisions(), known.openGoal(), notes);
+        }
+        SystemProofs<P> proved = again.proofs().get();
+        boolean isBetter = known.unproved().containsAll(proved.unproved())
+                && !known.unproved().equals(proved.unproved());
+        return isBetter ? proved : known;
+    }
+
+    /**
+     * Searches the invariants that these proofs lack.
+     *
+     * @param failed is given the first goal that the search gives up
+     */
+    private Search<P> search(
+            SystemProofs<P> known,
+            InvariantSearch.Pass pass,
+            BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed) {
+        ObligationDecisions decided = known.decisions();
         Prover prover = stated.scheduler.prover(stated.options.proving(), Attempt.Stage.INFERENCE);
         double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
         long effort = (long) (share * InvariantSearch.EFFORT);
         InferenceProgress progress = new InferenceProgress(
                 stated,
                 effort,
-                known,
+                known.context().lemmas,
                 decided,
                 suspicion -> {
                     if (findsRun.test(suspicion)) {
                         prover.cancel();
                     }
                 },
-                this::tellOpen);
+                failed);
         progress.tell(progress.with(List.of(), List.of()));
         InvariantSearch.InferenceResult found;
         try {
-            Session session = stated.session.about(system, prover);
+            Session session = stated.session.about(known.context().system, prover);
             InvariantSearch.Reserved reserved = new InvariantSearch.Reserved(taken(stated), proved(decided));
             found = DeepStack.call(() -> InvariantSearch.run(
-                    stated.protocol, stated.instances::among, session, prover, reserved, effort, progress));
+                    stated.protocol, stated.instances::among, session, prover, reserved, pass, effort, progress));
         } catch (RuntimeException e) {
             // the verdicts from the stated invariants do not depend on the search
-            return unchanged("the search for invariants failed; please report it with the algorithm: " + e);
+            String fault = "the search for invariants failed; please report it with the algorithm: " + e;
+            return new Search<>(false, false, Optional.of(fault), () -> unchanged(fault));
         } finally {
             stated.progress.searched();
         }
         if (prover.isCancelled() && !stated.scheduler.isCancelled()) {
             // a run breaks a claim, and a refutation is reported without inferred lemmas
-            return new SystemProofs<>(stated, before);
+            return new Search<>(false, false, Optional.empty(), () -> new SystemProofs<>(stated, before));
         }
         List<String> notes = switch (found.ending()) {
             case PROVED, CANCELLED -> List.of();
@@ -139,7 +192,11 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             case REFUTED -> List.of("inference stopped, as one of its random runs breaks a claim; try earshot sample");
         };
 
-        return proved(progress.with(found.invariants(), found.steps()), found.open(), notes);
+        return new Search<>(
+                !found.closed().isEmpty(),
+                found.hasFailedComposed(),
+                Optional.empty(),
+                () -> proved(progress.with(found.invariants(), found.steps()), found.open(), notes));
     }
 
     private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {

@@ -104,7 +104,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
                 }
                 ObligationDecisions decided = proofs.decide(Set.of());
                 if (!drop(decided.failed(stated.options).keySet().stream())) {
-                    return Optional.of(strengthening.searchedFrom(invariants, stronger.system, decided));
+                    return Optional.of(strengthening.searchedFrom(new SystemProofs<>(stronger, decided)));
                 }
             }
             return Optional.empty();

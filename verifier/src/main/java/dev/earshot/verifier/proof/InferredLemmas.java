@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * All that a verification takes from the search for invariants, in a form that can be stored. It can only add to what
  * is to be proved, so a faulty search cannot weaken a claim.
  *
- * @param statements Java for the author
+ * @param statements Java for the author: that of the invariants, then that of the steps
  */
 public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<String> statements) {
     /** No lemmas. */
@@ -103,6 +103,24 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
         steps.forEach(it -> used.accept(
                 system.terminations().get(it.termination()).name() + ", after good round " + (it.link() + 1),
                 it.families()));
+    }
+
+    /** These lemmas, and those that a search has added to them. */
+    public InferredLemmas and(InferredLemmas more) {
+        int own = invariants.size();
+        int other = more.invariants.size();
+        return new InferredLemmas(
+                joined(invariants, more.invariants),
+                joined(steps, more.steps),
+                joined(
+                        joined(statements.subList(0, own), more.statements.subList(0, other)),
+                        joined(
+                                statements.subList(own, statements.size()),
+                                more.statements.subList(other, more.statements.size()))));
+    }
+
+    private static <T> List<T> joined(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /** The invariants alone. */

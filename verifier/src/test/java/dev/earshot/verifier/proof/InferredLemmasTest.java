@@ -58,4 +58,21 @@ class InferredLemmasTest {
                         .model()))
                 .isEqualTo(Map.of("early", "at the start", "late", "after Open and Again"));
     }
+
+    @Test
+    void joined_lemmas_have_the_statements_of_all_invariants_before_those_of_the_steps() {
+        InferredLemmas both = lemmas("first").and(lemmas("second"));
+
+        assertThat(both.statements()).containsExactly("first", "second", "step first", "step second");
+        assertThat(both.steps()).hasSize(2);
+        assertThat(both.withoutSteps().statements()).containsExactly("first", "second");
+    }
+
+    private static InferredLemmas lemmas(String name) {
+        Map<Integer, StoredTerm> at = Map.of(0, StoredTerm.of(Literal.TRUE));
+        return new InferredLemmas(
+                List.of(new InferredLemmas.Invariant(name, false, at, List.of())),
+                List.of(new InferredLemmas.Step(0, 0, at, List.of())),
+                List.of(name, "step " + name));
+    }
 }

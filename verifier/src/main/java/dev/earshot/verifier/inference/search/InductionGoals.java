@@ -40,6 +40,7 @@ final class InductionGoals {
     final ProgramPoints points;
     final List<TargetObligation> wanted = new ArrayList<>();
 
+    final InvariantSearch.Pass pass;
     private final ComposedObligations composer;
     /** The definition of the initial state, and what is given of it. */
     private final List<Labelled> background = new ArrayList<>();
@@ -51,7 +52,10 @@ final class InductionGoals {
     private final List<Term> placeholders = new ArrayList<>();
     private final Map<Term, String> labels = new HashMap<>();
 
-    InductionGoals(RoundSystem system) {
+    private int compositions;
+
+    InductionGoals(RoundSystem system, InvariantSearch.Pass pass) {
+        this.pass = pass;
         this.system = system;
         this.points = new ProgramPoints(system);
         this.composer = new ComposedObligations(system);
@@ -146,10 +150,18 @@ final class InductionGoals {
                 .toList();
     }
 
-    /** Lets the goal assume the earlier rounds of its phase, if it has any. */
+    /** Lets the goal assume the earlier rounds of its phase, if it has any and the pass is by phases. */
     ProofGraphNode compose(ProofGraphNode goal) {
-        goal.obligation.flatMap(composer::of).map(this::composed).ifPresent(goal::restate);
+        if (pass == InvariantSearch.Pass.BY_PHASES) {
+            goal.obligation.flatMap(composer::of).map(this::composed).ifPresent(goal::restate);
+            compositions += goal.form.isComposed() ? 1 : 0;
+        }
         return goal;
+    }
+
+    /** How many goals were composed so far. */
+    int compositions() {
+        return compositions;
     }
 
     /** That each way to its point establishes the lemma. */

@@ -55,6 +55,14 @@ public final class InvariantSearch {
     private static final double SHARE_OF_TERMINATION = 0.4;
     private static final double SHARE_AFTER_FAILURE = 0.05;
 
+    /** What a goal may assume. */
+    public enum Pass {
+        /** The earlier rounds of its phase, so that few lemmas are needed, all about the start of a phase. */
+        BY_PHASES,
+        /** Only its own round, so that each goal needs few lemmas. */
+        BY_ROUNDS
+    }
+
     /** Why a search has ended. */
     public enum StopReason {
         /** All obligations that lacked an invariant are proved. */
@@ -102,6 +110,7 @@ public final class InvariantSearch {
      *
      * @param invariants their own obligations were proved for all n
      * @param closed the names of the obligations that were proved with them
+     * @param hasFailedComposed whether the work on some obligation that stays open has composed rounds
      * @param candidates how many clauses were considered
      * @param states how many states of executed runs these were tried on
      * @param counterexamples how many counterexamples to induction chose among them
@@ -112,6 +121,7 @@ public final class InvariantSearch {
             List<GoodRoundLemma> steps,
             Set<String> closed,
             Optional<FirstOpenGoal> open,
+            boolean hasFailedComposed,
             int candidates,
             int states,
             int counterexamples,
@@ -141,6 +151,7 @@ public final class InvariantSearch {
     private final AttemptTrace attempts;
     private final Set<String> closed = new LinkedHashSet<>();
     private final List<ProofObligation> failed = new ArrayList<>();
+    private boolean hasFailedComposed;
 
     private InvariantSearch(
             InductionGoals goals,
@@ -157,7 +168,7 @@ public final class InvariantSearch {
         this.budget = budget;
     }
 
-    /** As the other {@code run}, where no obligation is known to be proved. */
+    /** As the other {@code run} by phases, where no obligation is known to be proved. */
     public static <P extends RoundProcess<?, ?>> InferenceResult run(
             Protocol<P> protocol,
             IntFunction<List<Protocol<P>>> instances,
@@ -166,7 +177,15 @@ public final class InvariantSearch {
             Set<String> reserved,
             long effort,
             InvariantSearchListener progress) {
-        return run(protocol, instances, session, prover, new Reserved(reserved, Set.of()), effort, progress);
+        return run(
+                protocol,
+                instances,
+                session,
+                prover,
+                new Reserved(reserved, Set.of()),
+                Pass.BY_PHASES,
+                effort,
+                progress);
     }
 
     /**
@@ -182,6 +201,7 @@ public final class InvariantSearch {
             Session session,
             Prover prover,
             Reserved reserved,
+            Pass pass,
             long effort,
             InvariantSearchListener progress) {
         RoundSystem system = session.model();
@@ -192,7 +212,7 @@ public final class InvariantSearch {
         budget.tell(progress::worked);
         Map<Integer, List<Protocol<P>>> made = new HashMap<>();
         IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
-        InductionGoals goals = new InductionGoals(system.unguided());
+        InductionGoals goals = new InductionGoals(system.unguided(), pass);
         int least = session.groups().least();
         List<Integer> sampled = groups(session, among, grammar);
         boolean mayWeigh = least <= FIRST_GROUP && !sampled.isEmpty() && goals.treatsProcessesAlike();
@@ -244,6 +264,7 @@ public final class InvariantSearch {
                         List.of(),
                         Set.of(),
                         Optional.empty(),
+                        false,
                         0,
                         examples.states(),
                         0,
@@ -255,6 +276,7 @@ public final class InvariantSearch {
                     search.steps(naming.get()),
                     search.closed,
                     search.failed.stream().findFirst().map(explaining),
+                    search.hasFailedComposed,
                     pool.size(),
                     examples.states(),
                     supporter.counterexamples(),
@@ -320,8 +342,14 @@ public final class InvariantSearch {
             budget.startGoal(share(obligation));
             listener.pursues(obligation, budget::spent);
             long before = budget.spent();
+            int compositions = goals.compositions();
             StopReason outcome = outcome(wanted);
-            attempts.add(Attempt.Kind.GOAL, "by-phases", obligation.name(), result(outcome), budget.spent() - before);
+            attempts.add(
+                    Attempt.Kind.GOAL,
+                    Attempt.word(goals.pass),
+                    obligation.name(),
+                    result(outcome),
+                    budget.spent() - before);
             if (outcome == StopReason.REFUTED || outcome == StopReason.CANCELLED) {
                 return outcome;
             }
@@ -334,6 +362,7 @@ public final class InvariantSearch {
             }
             if (outcome != StopReason.PROVED) {
                 failed.add(obligation);
+                hasFailedComposed |= goals.compositions() > compositions;
                 if (ending == StopReason.PROVED) {
                     ending = outcome;
                     listener.givesUp(explaining.apply(obligation), outcome);

@@ -29,7 +29,7 @@ class ProofEscalationTest {
         RoundSystem system = Reader.create().read(protocol).orElseThrow().model();
         Prover prover = new Prover(Settings.USUAL);
         InferenceBudget budget = new InferenceBudget(InvariantSearch.EFFORT, () -> false);
-        InductionGoals goals = new InductionGoals(system.unguided());
+        InductionGoals goals = new InductionGoals(system.unguided(), InvariantSearch.Pass.BY_PHASES);
         GoalProver forAll = new GoalProver(goals, prover, new Session(system, prover).memory(), 1, budget);
         StateAccessPaths parts = new StateAccessPaths(protocol, system);
         ClauseGrammar grammar = new ClauseGrammar(system, parts);
