@@ -22,14 +22,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
-/** The groups of three whose journals are frozen, as WriteJournals.java ran them. */
+/** The groups of three whose journals are frozen, as WriteJournals.java and WriteBar.java ran them. */
 enum FrozenGroup {
     VOTES("LastVoting", Map.of(), Integer.class, 2),
     PARAMETERS("Ate", Map.of("T", 2, "E", 2), Integer.class, 1),
     WAITING("UniformVoting", Map.of(), Integer.class, 1),
     RECORDS("Auction", Map.of(), Auction.Bid.class, 1),
     REBORN("LastVoting", Map.of(), Integer.class, 1),
-    TORN("LastVoting", Map.of(), String.class, 1);
+    TORN("LastVoting", Map.of(), String.class, 1),
+    BARRED("LastVoting", Map.of(), Integer.class, 2);
 
     private static final Map<FrozenGroup, Identity> IDENTITIES = new ConcurrentHashMap<>();
 
@@ -46,6 +47,13 @@ enum FrozenGroup {
         this.parameters = parameters;
         this.values = values;
         this.groups = groups;
+    }
+
+    /** The groups in the archive of this release. */
+    static List<FrozenGroup> of(FrozenRelease release) {
+        return Arrays.stream(values())
+                .filter(group -> group != BARRED || release == FrozenRelease.EIGHTH)
+                .toList();
     }
 
     String groupName() {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.NoResultException;
 import dev.earshot.runtime.wire.Carrier;
+import dev.earshot.runtime.wire.InstanceBar;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,10 +47,10 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH", "EIGHTH"})
     void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(FrozenRelease release)
             throws IOException {
-        for (FrozenGroup group : FrozenGroup.values()) {
+        for (FrozenGroup group : FrozenGroup.of(release)) {
             Path journals = group.unpack(release, folder);
             for (int p = 0; p < 3; p++) {
                 List<String> expected = Files.readAllLines(journals.resolve("p" + p + ".txt"));
@@ -75,7 +78,7 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH", "EIGHTH"})
     void without_the_coordinator_the_others_decide_what_they_had_voted_for(FrozenRelease release) throws Exception {
         Path journals = start(FrozenGroup.VOTES, release, 1, 2);
 
@@ -96,7 +99,7 @@ class FrozenJournalsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH", "EIGHTH"})
     void parameters_waiting_rounds_and_records_resume(FrozenRelease release) throws Exception {
         start(FrozenGroup.PARAMETERS, release, 0, 1, 2);
         assertThat(List.of(decide(0, 1, 9), decide(0, 2, 9), decide(0, 3, 9))).containsOnly(10);
@@ -117,7 +120,7 @@ class FrozenJournalsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH", "SEVENTH", "EIGHTH"})
     void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(FrozenRelease release) throws Exception {
         start(FrozenGroup.REBORN, release, 1, 2);
         assertThat(members.get(2).status().toCompletableFuture().get().floor()).isEqualTo(2);
@@ -127,6 +130,28 @@ class FrozenJournalsTest {
 
         start(FrozenGroup.TORN, release, 1, 2);
         assertThat(decide(0, 2, "later")).isEqualTo("p0".repeat(900));
+    }
+
+    @Test
+    void a_new_incarnation_keeps_the_bar_of_each_group_and_the_results_that_it_learned() throws Exception {
+        Path journals = start(FrozenGroup.BARRED, FrozenRelease.EIGHTH, 1, 2);
+
+        for (String line : Files.readAllLines(journals.resolve("told.txt"))) {
+            String[] words = line.split(" ");
+            assertThat(decide(Integer.parseInt(words[0]), Long.parseLong(words[1]), 999))
+                    .hasToString(words[2]);
+        }
+        assertThat(decide(1, 3, 999)).isEqualTo(70);
+        assertThat(decide(1, 1, 999)).as("barred only in group 0").isEqualTo(999);
+
+        stop();
+        try (FileDisk disk = new FileDisk(journals.resolve("p2"))) {
+            InstanceBar bar = InstanceBar.read(
+                    new ByteReader(FrozenGroup.BARRED.open(2, disk).bar()), 2);
+
+            assertThat(bar.of(0)).hasToString("up to 1, 3");
+            assertThat(bar.of(1)).hasToString("2, 5");
+        }
     }
 
     private List<CompletableFuture<Object>> propose(int group, long instance, Object input) {

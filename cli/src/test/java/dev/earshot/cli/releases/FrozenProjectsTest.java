@@ -32,7 +32,9 @@ class FrozenProjectsTest {
         "SIXTH, 0.5.0, project-pom.xml",
         "SIXTH, 0.5.0, project-akka-pom.xml",
         "SEVENTH, 0.6.0, project-pom.xml",
-        "SEVENTH, 0.6.0, project-akka-pom.xml"
+        "SEVENTH, 0.6.0, project-akka-pom.xml",
+        "EIGHTH, 0.7.0, project-pom.xml",
+        "EIGHTH, 0.7.0, project-akka-pom.xml"
     })
     void the_upgrade_of_a_generated_project_changes_only_the_version_in_its_pom(
             FrozenRelease release, String version, String name) throws IOException {
@@ -55,7 +57,9 @@ class FrozenProjectsTest {
     @CsvSource({
         "SECOND, sources, TwoThirdsVoteTest",
         "SEVENTH, projects/voting, TwoThirdsVoteTest",
-        "SEVENTH, projects/seats, MyLastVotingTest"
+        "SEVENTH, projects/seats, MyLastVotingTest",
+        "EIGHTH, projects/voting, TwoThirdsVoteTest",
+        "EIGHTH, projects/seats, MyLastVotingTest"
     })
     void the_test_of_a_generated_project_passes(FrozenRelease release, String sources, String name) throws Throwable {
         try (URLClassLoader loader = FrozenRelease.loader(release.compile(sources))) {
@@ -75,10 +79,11 @@ class FrozenProjectsTest {
     }
 
     @Tag("slow")
-    @Test
-    void the_generated_akka_application_passes_its_tests() throws Exception {
-        Path classes = FrozenRelease.SEVENTH.compile("projects/seats");
-        FrozenRelease.SEVENTH.copy("projects/seats/application.conf", classes);
+    @ParameterizedTest
+    @CsvSource({"SEVENTH, 3", "EIGHTH, 5"})
+    void the_generated_akka_application_passes_its_tests(FrozenRelease release, int tests) throws Exception {
+        Path classes = release.compile("projects/seats");
+        release.copy("projects/seats/application.conf", classes);
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader = FrozenRelease.loader(classes)) {
             // Config finds application.conf through this loader
@@ -90,7 +95,7 @@ class FrozenProjectsTest {
 
             invokeAll(test, BeforeAll.class);
             try {
-                assertThat(invokeAll(test, Test.class)).isEqualTo(3);
+                assertThat(invokeAll(test, Test.class)).isEqualTo(tests);
             } finally {
                 invokeAll(test, AfterAll.class);
             }

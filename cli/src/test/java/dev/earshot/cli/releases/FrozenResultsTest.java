@@ -42,7 +42,12 @@ class FrozenResultsTest {
 
     /** The schemas of 0.3.0 and 0.4.0 allow what those of 0.2.0 do. */
     private static final Set<FrozenRelease> WITH_SCHEMAS = EnumSet.of(
-            FrozenRelease.FIRST, FrozenRelease.SECOND, FrozenRelease.THIRD, FrozenRelease.SIXTH, FrozenRelease.SEVENTH);
+            FrozenRelease.FIRST,
+            FrozenRelease.SECOND,
+            FrozenRelease.THIRD,
+            FrozenRelease.SIXTH,
+            FrozenRelease.SEVENTH,
+            FrozenRelease.EIGHTH);
 
     @TempDir
     Path folder;
@@ -287,6 +292,26 @@ class FrozenResultsTest {
 
     @Tag("slow")
     @Test
+    void the_report_on_told_results_has_all_the_fields_that_it_had() throws IOException {
+        JsonNode stored =
+                JSON.readTree(FrozenRelease.EIGHTH.file("report-told.json").toFile());
+
+        CommandResult ran = CommandResult.in(
+                folder,
+                "verify",
+                "library.Signed",
+                "--cases=10",
+                "--format=json",
+                "--classpath",
+                FrozenRelease.EIGHTH.file("classes.jar"));
+
+        assertThat(ran.exit()).isZero();
+        assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
+        assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
     void a_lemma_file_is_read_whole_and_proves_its_algorithm_without_inference() throws Exception {
         AtomicBoolean inferred = new AtomicBoolean();
         Progress progress = new Progress() {
@@ -313,7 +338,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SIXTH, lossy", "SEVENTH, overload"})
+    @CsvSource({"SIXTH, lossy", "SEVENTH, overload", "EIGHTH, outage"})
     void a_stored_summary_fits_the_schema(FrozenRelease release, String study) throws IOException {
         JsonNode schema =
                 JSON.readTree(Path.of("../docs/formats/experiment.schema.json").toFile());

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.wire.BarMessage;
+import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
+import dev.earshot.runtime.wire.LookupMessage;
 import dev.earshot.runtime.wire.SenderJournalPosition;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.lockstep.Protocol;
@@ -19,13 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Journals and frames of an algorithm with mutable fields and of two sequences, as WriteStates.java left them. Much of
- * their states is Earshot's own, so these tests fail if the name of an internal class is stored.
+ * their states is Earshot's own, so these tests fail if the name of an internal class is stored. The frames of wire 4 are
+ * those of WriteBar.java.
  */
 class FrozenStatesTest {
     private static final Path CLASSES = FrozenRelease.SEVENTH.file("classes.jar");
@@ -71,6 +76,28 @@ class FrozenStatesTest {
                     .map(part -> withoutClassFiles(((HelloTrailer) part).identity()))
                     .containsOnly(withoutClassFiles(wire.own()));
         }
+    }
+
+    @Test
+    void the_frames_that_admit_a_new_incarnation_are_written_to_the_same_bytes() throws Exception {
+        Path journals = FrozenGroup.BARRED.unpack(FrozenRelease.EIGHTH, folder);
+        Wire wire = new Wire("barred", 3, 2, FrozenGroup.BARRED.protocol(), Integer.class, false);
+        List<Frame.Part> parts = new ArrayList<>();
+        for (String file : List.of("frames-p1.hex", "frames-p2.hex")) {
+            for (String hex : Files.readAllLines(journals.resolve(file))) {
+                Frame frame = wire.read(HexFormat.of().parseHex(hex), (from, token) -> true);
+
+                assertThat(HexFormat.of().formatHex(bytes(wire, frame))).isEqualTo(hex);
+                parts.addAll(frame.parts());
+            }
+        }
+
+        assertThat(parts)
+                .hasAtLeastOneElementOfType(BarMessage.Request.class)
+                .hasAtLeastOneElementOfType(BarMessage.Page.class)
+                .hasAtLeastOneElementOfType(CatchUpMessage.InGroup.class)
+                .hasAtLeastOneElementOfType(LookupMessage.Question.class)
+                .hasAtLeastOneElementOfType(LookupMessage.Answer.class);
     }
 
     private static byte[] bytes(Wire wire, Frame frame) {

@@ -61,7 +61,8 @@ class FrozenTracesTest {
         "SIXTH, simulate-Auction, 0",
         "SEVENTH, simulate-Tally, 0",
         "SEVENTH, simulate-Auction, 0",
-        "SEVENTH, simulate-OneStepPaxos, 0"
+        "SEVENTH, simulate-OneStepPaxos, 0",
+        "EIGHTH, simulate-ToldLimit, 1"
     })
     void other_traces_replay_without_a_migration(FrozenRelease release, String name, int exit) throws IOException {
         CommandResult ran = CommandResult.in(
