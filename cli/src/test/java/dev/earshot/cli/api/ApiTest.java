@@ -22,9 +22,9 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The API is what the marks say, and holds all that each release promised: docs/api.md. */
 class ApiTest {
-    private static final Path LISTS = MainSourceFile.ROOT.resolve("cli/src/test/api");
+    static final Path LISTS = MainSourceFile.ROOT.resolve("cli/src/test/api");
     private static final Signatures TODAY = new Signatures(ApiTest.class.getClassLoader());
-    private static final SortedMap<String, ApiType> API =
+    static final SortedMap<String, ApiType> API =
             TODAY.of(MainSourceFile.api().stream().map(MainSourceFile::name).toList());
 
     /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */
@@ -54,9 +54,7 @@ class ApiTest {
 
     @Test
     void the_list_of_this_version_is_complete() throws IOException {
-        String version = found("<version>([\\d.]+)", MainSourceFile.read(MainSourceFile.ROOT.resolve("pom.xml")))
-                .findFirst()
-                .orElseThrow();
+        String version = version();
         Path list = LISTS.resolve(version).resolve("java.signatures");
         String actual = "# The API of " + version + ". ApiTest writes it, and Declaration has the format.\n"
                 + ApiType.list(API.values());
@@ -114,6 +112,13 @@ class ApiTest {
                         .map(MainSourceFile::name))
                 .as("@Internal and the tag @hidden go together")
                 .isEmpty();
+    }
+
+    /** The version that is being developed. */
+    static String version() {
+        return found("<version>([\\d.]+)", MainSourceFile.read(MainSourceFile.ROOT.resolve("pom.xml")))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void assertKept(Path list) {
@@ -188,7 +193,7 @@ class ApiTest {
                 .toList();
     }
 
-    private static String simple(String name) {
+    static String simple(String name) {
         return name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('$')) + 1);
     }
 
