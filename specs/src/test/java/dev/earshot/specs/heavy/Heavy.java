@@ -30,11 +30,14 @@ final class Heavy {
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         }));
         List<HeavyPart> all = new ArrayList<>();
-        for (String module : System.getProperty("heavy.modules").split(",", -1)) {
+        for (String module : modules()) {
             all.addAll(parts(module));
         }
         Slices slices = new Slices(Path.of(".ci", "heavy-times.tsv"));
         List<HeavyPart> selected = options.select(all, slices);
+        if (options.minutes > 0) {
+            selected = fitting(selected, slices, options);
+        }
         if (!options.status) {
             run.execute(selected, Heavy::jvm);
         }
@@ -42,6 +45,29 @@ final class Heavy {
             slices.save(all, run.results);
         }
         return run.summarise(selected);
+    }
+
+    private static List<HeavyPart> fitting(List<HeavyPart> parts, Slices times, Options options)
+            throws IOException, InterruptedException {
+        Path root = Path.of("").toAbsolutePath();
+        String base = options.base.orElse(System.getProperty("heavy.release"));
+        int turn = options.turn.orElse(Integer.getInteger("heavy.commits"));
+        List<Concern> concerns = Concern.of(
+                ChangedFiles.since(base, root),
+                parts,
+                new PackageUses(root, modules()),
+                Files.readAllLines(Path.of(".ci", "heavy-covers.tsv")));
+        Selection selection = new Selection(parts, concerns, times, options.budget(), turn);
+        System.out.println("selecting with --minutes " + options.minutes + " --base " + base + " --turn " + turn);
+        selection.print(System.out);
+        if (selection.parts().isEmpty()) {
+            throw new IllegalArgumentException("no heavy test fits into the time; raise --minutes");
+        }
+        return selection.parts();
+    }
+
+    private static List<String> modules() {
+        return List.of(System.getProperty("heavy.modules").split(",", -1));
     }
 
     private static List<HeavyPart> parts(String module) throws IOException, InterruptedException {

@@ -6,6 +6,11 @@ record HeavyPart(String module, String test, String id) {
         return module + "/" + test;
     }
 
+    /** As in {@code cli/SweepCommandTest}. */
+    String testClass() {
+        return module + "/" + test.substring(0, test.indexOf('#'));
+    }
+
     boolean matches(String selector) {
         return selector.equals(module)
                 || selector.equals(test)

@@ -3,6 +3,8 @@ package dev.earshot.specs.heavy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The arguments of {@code .ci/heavy}. */
 final class Options {
@@ -15,6 +17,12 @@ final class Options {
     int slices = 1;
     Duration limit = Duration.ofHours(1);
 
+    /** The time to fill; 0 for no limit. */
+    int minutes;
+
+    Optional<String> base = Optional.empty();
+    OptionalInt turn = OptionalInt.empty();
+
     Options(String... arguments) {
         var rest = List.of(arguments).iterator();
         while (rest.hasNext()) {
@@ -26,9 +34,37 @@ final class Options {
                 case "--workers" -> workers = positive(word, rest.hasNext() ? rest.next() : "");
                 case "--limit" -> limit = Duration.ofMinutes(positive(word, rest.hasNext() ? rest.next() : ""));
                 case "--slice" -> slice(rest.hasNext() ? rest.next() : "");
+                case "--minutes" -> minutes = positive(word, rest.hasNext() ? rest.next() : "");
+                case "--base" -> base = Optional.of(base(rest.hasNext() ? rest.next() : ""));
+                case "--turn" -> turn = OptionalInt.of(turn(rest.hasNext() ? rest.next() : ""));
                 default -> selectors.add(word);
             }
         }
+        if (minutes > 0 && slices > 1) {
+            throw new IllegalArgumentException("--minutes and --slice both select parts; give one of them");
+        }
+        if (minutes == 0 && (base.isPresent() || turn.isPresent())) {
+            throw new IllegalArgumentException("--base and --turn need --minutes");
+        }
+    }
+
+    /** The recorded seconds that the workers have together. */
+    long budget() {
+        return 60L * minutes * workers;
+    }
+
+    private static String base(String value) {
+        if (value.isEmpty() || value.startsWith("-")) {
+            throw new IllegalArgumentException("--base is '" + value + "'; name a commit");
+        }
+        return value;
+    }
+
+    private static int turn(String value) {
+        if (!value.matches("\\d{1,9}")) {
+            throw new IllegalArgumentException("--turn is '" + value + "'; write a number from 0");
+        }
+        return Integer.parseInt(value);
     }
 
     private static int positive(String option, String value) {
@@ -54,7 +90,9 @@ final class Options {
                         "'" + selector + "' is no option and names no heavy test; see --help");
             }
         }
-        List<HeavyPart> selected = (slices == 1 ? all : durations.slice(all, slice, slices))
+        List<HeavyPart> selected = (slices == 1
+                        ? all
+                        : durations.divide(all, slices).get(slice))
                 .stream()
                         .filter(part ->
                                 selectors.isEmpty() || selectors.stream().anyMatch(part::matches))

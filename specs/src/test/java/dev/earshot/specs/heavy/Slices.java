@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Divides parts into slices of similar duration, by a file of measured seconds. */
 final class Slices {
@@ -26,24 +27,28 @@ final class Slices {
         }
     }
 
+    /** The recorded duration, if there is one. */
+    Optional<Long> seconds(HeavyPart part) {
+        return Optional.ofNullable(seconds.get(part.name()));
+    }
+
     /** Longest first, each part joins the shortest slice. Unmeasured parts come last, so a new test moves no measured one. */
-    List<HeavyPart> slice(List<HeavyPart> parts, int index, int count) {
+    List<List<HeavyPart>> divide(List<HeavyPart> parts, int count) {
         List<HeavyPart> sorted = new ArrayList<>(parts);
         sorted.sort(Comparator.comparing((HeavyPart part) -> -seconds.getOrDefault(part.name(), 0L))
                 .thenComparing(HeavyPart::name));
         long[] totals = new long[count];
-        List<HeavyPart> slice = new ArrayList<>();
+        List<List<HeavyPart>> slices =
+                Stream.<List<HeavyPart>>generate(ArrayList::new).limit(count).toList();
         for (HeavyPart part : sorted) {
             int shortest = IntStream.range(0, count)
                     .boxed()
                     .min(Comparator.comparing(i -> totals[i]))
                     .orElseThrow();
             totals[shortest] += seconds.getOrDefault(part.name(), UNMEASURED_SECONDS);
-            if (shortest == index) {
-                slice.add(part);
-            }
+            slices.get(shortest).add(part);
         }
-        return slice;
+        return slices;
     }
 
     /** Rewrites the file for these parts. One that has not passed retains its old duration. */
@@ -53,7 +58,7 @@ final class Slices {
             results.of(part)
                     .filter(entry -> entry.result() == Result.PASSED)
                     .map(entry -> Math.max(1, entry.seconds()))
-                    .or(() -> Optional.ofNullable(seconds.get(part.name())))
+                    .or(() -> seconds(part))
                     .ifPresent(time -> lines.add(time + "\t" + part.name()));
         }
         Files.write(file, lines);
