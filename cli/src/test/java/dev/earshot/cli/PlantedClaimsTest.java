@@ -156,7 +156,7 @@ class PlantedClaimsTest {
 
     @Test
     @Tag("heavy")
-    void thresholds_derives_no_condition_for_a_false_claim_or_names_it_as_not_checked() throws IOException {
+    void thresholds_derives_no_condition_for_a_false_claim() throws IOException {
         compiled(eachKind()).forEach(planted -> assertFails(planted, THRESHOLDS));
         assertPasses(CORRECT, THRESHOLDS);
     }
@@ -267,11 +267,8 @@ class PlantedClaimsTest {
                 .isTrue();
     }
 
-    /** No given run shows that a state is unreachable, and a condition on thresholds is for the properties and steps. */
+    /** No given run shows that a state is unreachable. */
     private static boolean isOutOfScope(Kind kind, String mode) {
-        if (mode.equals(THRESHOLDS)) {
-            return !kind.statement.contains("spec.property") && !kind.statement.contains("spec.step");
-        }
         return RUNNING.contains(mode) && kind == Kind.REACHABLE;
     }
 

@@ -14,6 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SweepCommandTest {
+    private static final String FALSE_ALARM =
+            "  REFUTED outside the table, at the excluded f=1 q=1: \"no false alarm\" is false, n=2 rounds=1;";
+
     @TempDir
     Path folder;
 
@@ -48,6 +51,43 @@ class SweepCommandTest {
         assertThat(ran.out())
                 .contains(
                         "explored: EXPLORED n=3 values=2", "RESULT proved=0 explored=1 refuted=1 unknown=0 excluded=1");
+        assertThat(ran.exit()).isZero();
+    }
+
+    private Ran alarm(String claims, String options) throws IOException {
+        Javac.compiled(folder, "Alarm", AlarmSource.with(claims));
+        return Ran.in(folder, ("sweep Alarm --classpath classes --n 2 -P f=1 " + options).split(" "));
+    }
+
+    @Tag("medium")
+    @Test
+    void validity_is_in_the_table() throws IOException {
+        Ran ran = alarm(AlarmSource.CONSENSUS, "-P q=1");
+
+        assertThat(ran.out())
+                .startsWith("SWEPT Alarm   n=2, validity, agreement, irrevocability\n")
+                .contains("(refuted)");
+        assertThat(ran.exit()).isEqualTo(1);
+    }
+
+    @Tag("medium")
+    @Test
+    void where_all_values_are_excluded_the_other_claims_count_too_unless_they_are_deselected() throws IOException {
+        Ran all = alarm(AlarmSource.BY_HAND, "-P q=1");
+        Ran selected = alarm(AlarmSource.BY_HAND, "-P q=1 --claim agreement");
+
+        assertThat(all.out()).contains(FALSE_ALARM);
+        assertThat(all.exit()).isEqualTo(1);
+        assertThat(selected.out()).doesNotContain("outside the table");
+        assertThat(selected.exit()).isZero();
+    }
+
+    @Tag("slow")
+    @Test
+    void an_excluded_value_that_breaks_only_a_claim_outside_the_table_is_named() throws IOException {
+        Ran ran = alarm(AlarmSource.BY_HAND, "-P q=1..2");
+
+        assertThat(ran.out()).containsPattern("f=1 +\\(explored\\) +proved\n").contains(FALSE_ALARM);
         assertThat(ran.exit()).isZero();
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,9 +48,16 @@ class ThresholdsCommandTest {
     @TempDir
     Path folder;
 
-    private Ran thresholds(String claims) throws IOException {
-        Path classes = Javac.compiled(folder, "Poll", SOURCE.formatted(claims));
-        return Ran.in(folder, "thresholds", "Poll", "--classpath", classes.toString());
+    private Ran thresholds(String claims, String... options) throws IOException {
+        return derived("Poll", SOURCE.formatted(claims), options);
+    }
+
+    private Ran derived(String name, String source, String... options) throws IOException {
+        Path classes = Javac.compiled(folder, name, source);
+        return Ran.in(
+                folder,
+                Stream.concat(Stream.of("thresholds", name, "--classpath", classes.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @Test
@@ -69,10 +78,92 @@ class ThresholdsCommandTest {
 
     @Test
     @Tag("heavy")
-    void an_invariant_that_needs_the_stricter_constraint_is_left_out() throws IOException {
-        Ran ran = thresholds("spec.invariant(\"most\", g -> g.forAll(p -> 3 * p.q > 2 * g.n()));");
+    void an_invariant_that_needs_the_stricter_constraint_is_left_out_only_on_request() throws IOException {
+        String most = "spec.invariant(\"most\", g -> g.forAll(p -> 3 * p.q > 2 * g.n()));";
 
-        assertThat(ran.out()).contains("  2 q > n\n", "were left out: \"most\"\n", "condition=proved");
+        Ran all = thresholds(most);
+        Ran selected = thresholds(most, "--claim", "agreement");
+
+        assertThat(all.out())
+                .startsWith("DERIVED Poll   for agreement, most\n\n  3 q > 2 n\n")
+                .contains("claims that ask for more than the goals: \"most\"\n")
+                .doesNotContain("left out", "not checked");
+        assertThat(selected.out()).contains("  2 q > n\n", "were left out: \"most\"\n", "condition=proved");
+        assertThat(List.of(all.exit(), selected.exit())).containsOnly(0);
+    }
+
+    @Test
+    @Tag("slow")
+    void validity_is_among_the_goals() throws IOException {
+        Ran ran = derived("Alarm", AlarmSource.with(AlarmSource.CONSENSUS));
+
+        assertThat(ran.out())
+                .startsWith("DERIVED Alarm   for validity, agreement, irrevocability\n\n  q > f\n")
+                .doesNotContain("left out", "not checked");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_goal_that_is_stated_as_an_invariant_gets_its_condition() throws IOException {
+        Ran ran = derived("Alarm", AlarmSource.with(AlarmSource.BY_HAND));
+
+        assertThat(ran.out()).startsWith("DERIVED Alarm   for agreement, no false alarm\n\n  q > f\n");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_termination_that_fails_under_the_condition_fails_the_command() throws IOException {
+        Ran ran = thresholds("spec.termination(\"ends\").when(dev.earshot.specs.heardof.PerRound.complete())"
+                + ".then(\"all decide\", Consensus.allDecided());");
+
+        assertThat(ran.out())
+                .startsWith("DERIVED Poll   for agreement\n\n  2 q > n\n")
+                .contains(
+                        "the condition makes the algorithm safe, but under it\n  termination \"ends\" is REFUTED",
+                        " unmet=1");
+        assertThat(ran.exit()).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_large_lower_bound_on_another_parameter_changes_nothing() throws IOException {
+        String source = SOURCE.formatted("spec.constrain(\"patient\", p -> p.tries >= 30);")
+                .replace(
+                        "public Poll(int q) {",
+                        "@Parameter(\"phases\") final int tries; public Poll(int q, int tries) { this.tries = tries;")
+                .replace("if (in.countOf", "if (phase() < tries && in.countOf");
+
+        Ran ran = derived("Poll", source, "-P", "q=1", "-P", "tries=30");
+
+        assertThat(ran.out())
+                .startsWith("DERIVED Poll   for agreement\n\n  2 q > n\n")
+                .doesNotContain("p.tries");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    @Tag("heavy")
+    void nor_does_one_on_n_change_the_condition() throws IOException {
+        Ran ran = thresholds("spec.constrain(\"many\", p -> p.n() >= 61);", "-P", "q=61");
+
+        assertThat(ran.out()).contains("Poll   for agreement\n\n  2 q > n\n", " for n <= 91 is refuted");
+    }
+
+    @Test
+    @Tag("medium")
+    void ranges_beyond_the_search_are_named_as_the_obstacle() throws IOException {
+        Ran ran = thresholds("spec.constrain(\"huge\", p -> p.n() >= 1000);", "-P", "q=1000");
+
+        assertThat(ran.out()).startsWith("""
+                GAVE UP Poll   for agreement
+
+                  the search needs a group of at most 200 processes and parameters of at most 1000000 in size, and the ranges allow none
+                  constraints that give the ranges: "1 <= q", "huge"
+                  widen the ranges while you derive the condition
+                """);
+        assertThat(ran.exit()).isEqualTo(2);
     }
 
     @Test
@@ -80,7 +171,9 @@ class ThresholdsCommandTest {
     void a_claim_that_no_parameter_mends_has_no_condition() throws IOException {
         Ran ran = thresholds("spec.property(\"never\", g -> g.none(p -> p.x));");
 
-        assertThat(ran.out()).startsWith("NO CONDITION Poll").contains("condition=none");
+        assertThat(ran.out())
+                .startsWith("NO CONDITION Poll")
+                .contains("the last run breaks \"never\"", "condition=none");
         assertThat(ran.exit()).isEqualTo(2);
     }
 

@@ -148,11 +148,12 @@ public final class ClaimAccounting {
                 .orElse("");
     }
 
-    /** Whether the claim is one of those that {@code Consensus} offers, such as validity. */
-    public static boolean isOfConsensus(Report report, ClaimReport claim) {
+    /** Whether the claim is among the {@link Goals}. In a report that a program has put together, its kind tells. */
+    public static boolean isGoal(Report report, ClaimReport claim) {
         return ReportDetails.of(report)
-                .filter(known -> known.ofConsensus().contains(claim.name()))
-                .isPresent();
+                .map(known -> known.goals().contains(claim.name()))
+                .orElseGet(() -> claim.kind().equals(ClaimStatusTable.Kind.PROPERTY.id())
+                        || claim.kind().equals(ClaimStatusTable.Kind.STEP.id()));
     }
 
     /** Whether {@code Consensus.claim} has added the claim for the proof of the others. */

@@ -1,9 +1,11 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.Consensus;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -16,21 +18,29 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class ConsensusClaims {
-    private static final String LEMMA = "values are inputs";
+    /** That of "values are inputs". All lambdas of one expression have one class. */
+    private static final Class<?> LEMMA = classOfLemma();
 
     private ConsensusClaims() {}
 
-    /** The names of all of them. */
-    static Set<String> all(Spec<?> spec) {
-        return spec.claims().stream()
-                .filter(claim -> predicate(claim).getClass().getNestHost() == Consensus.class)
-                .map(Claim::name)
-                .collect(Collectors.toUnmodifiableSet());
+    private static Class<?> classOfLemma() {
+        Spec<RoundProcess<?, ?>> spec = new Spec<>(List.of());
+        Consensus.claim(spec, p -> 0);
+        return predicate(spec.claims().get(0)).getClass();
+    }
+
+    /** Whether it is one that an author can ask {@link Consensus} for, such as validity. */
+    static boolean isOffered(Claim<?> claim) {
+        Class<?> type = predicate(claim).getClass();
+        return type.getNestHost() == Consensus.class && type != LEMMA;
     }
 
     /** The names of those that {@link Consensus#claim} adds only for the proof of the others. */
     public static Set<String> lemmas(Spec<?> spec) {
-        return all(spec).contains(LEMMA) ? Set.of(LEMMA) : Set.of();
+        return spec.claims().stream()
+                .filter(claim -> LEMMA.isInstance(predicate(claim)))
+                .map(Claim::name)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether the claim of this name is {@link Consensus#allDecided}, as the goal of a good round. */

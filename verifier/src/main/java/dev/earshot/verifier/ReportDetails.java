@@ -19,8 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param stated the claims that the author wrote
  * @param asked the selected claims; empty for all
  * @param rounds by claim, the rounds that it is limited to
- * @param ofConsensus the claims that come from {@code Consensus}
- * @param lemmasOfConsensus those of them that only serve the proof
+ * @param goals those that {@link Goals} names
+ * @param lemmasOfConsensus those that {@code Consensus.claim} adds for the proof of the others
  * @param ofComputedResults the claims that the author has excepted from told results
  * @param nothingClaimed what to tell an author who claims nothing
  */
@@ -29,7 +29,7 @@ record ReportDetails(
         List<ClaimStatusTable.Entry> stated,
         Set<String> asked,
         Map<String, String> rounds,
-        Set<String> ofConsensus,
+        Set<String> goals,
         Set<String> lemmasOfConsensus,
         Set<String> ofComputedResults,
         String nothingClaimed,
@@ -50,7 +50,7 @@ record ReportDetails(
                 stated,
                 Set.copyOf(asked),
                 rounds,
-                ConsensusClaims.all(protocol.spec()),
+                Goals.of(protocol.spec()),
                 ConsensusClaims.lemmas(protocol.spec()),
                 Set.copyOf(protocol.spec()
                         .telling()

@@ -72,7 +72,7 @@ public final class ExplainCommand extends Question {
             names = "--claim",
             paramLabel = "NAME",
             description =
-                    "A claim that counts for --weaken or --guards; may be given more than once (default: the properties and steps).")
+                    "A claim that counts for --weaken or --guards; may be given more than once (default: the goals, such as properties, steps and validity).")
     List<String> claims = List.of();
 
     @Mixin

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -87,14 +88,15 @@ final class ExplainSweepVerdicts {
         List<Point> counting = sweep.counting();
         counting.forEach(point -> record(sweep.claims(), point));
         if (answer.exit() == Exit.HOLDS && !open().isEmpty()) {
+            Set<String> safety = open(ClaimStatusTable.Kind::isSafety);
+            List<Map<String, Integer>> grid =
+                    counting.stream().map(Point::parameters).toList();
             if (counting.get(0).isAllowed()) {
-                List<Map<String, Integer>> grid =
-                        counting.stream().map(Point::parameters).toList();
                 verifyFamily(grid);
-                checkEach(grid, points);
-            } else {
-                open().forEach(claim -> account.record(claim, ClaimStatus.OUT_OF_SCOPE, "not claimed of these values"));
-                lines.append("  not checked: the other claims, which are not made for these values\n");
+            }
+            checkEach(grid, points);
+            if (counting.get(0).isAllowed() && !safety.isEmpty()) {
+                checkExcluded(sweep.points(), safety, points);
             }
         }
         if (counting.stream().anyMatch(point -> point.finding() == Finding.EXPLORED)) {
@@ -136,12 +138,8 @@ final class ExplainSweepVerdicts {
 
     /** A reachable claim needs one point, and the others all points. Ends at the first failure. */
     private void checkEach(List<Map<String, Integer>> grid, Points points) throws InterruptedException {
-        List<String> reachable = account.entries(ClaimStatus.NOT_CHECKED).stream()
-                .filter(claim -> claim.kind() == ClaimStatusTable.Kind.REACHABLE)
-                .map(ClaimStatusTable.Entry::name)
-                .toList();
-        Set<String> others = open();
-        reachable.forEach(others::remove);
+        Set<String> reachable = open(kind -> kind == ClaimStatusTable.Kind.REACHABLE);
+        Set<String> others = open(kind -> kind != ClaimStatusTable.Kind.REACHABLE);
         for (int i = 0; i < grid.size() && !others.isEmpty(); i++) {
             if (!passes(others, points.at(others, grid.get(i)))) {
                 return;
@@ -158,14 +156,27 @@ final class ExplainSweepVerdicts {
         }
     }
 
+    /** An excluded point that holds suggests a weaker constraint, which a claim outside the table may forbid. */
+    private void checkExcluded(List<Point> table, Set<String> claims, Points points) throws InterruptedException {
+        for (Point cell : table) {
+            if (!cell.isAllowed() && holds(cell)) {
+                noteFailure(points.at(claims, cell.parameters()));
+            }
+        }
+    }
+
     private boolean passes(Set<String> claims, Point point) {
         record(claims, point);
-        if (!holds(point)) {
-            lines.append(
-                    "  " + point.finding() + " outside the table, at " + String.join(" ", SweepAnswer.values(point))
-                            + ": " + point.detail() + "; --claim names the claims that count\n");
-        }
+        noteFailure(point);
         return holds(point);
+    }
+
+    private void noteFailure(Point point) {
+        if (!holds(point)) {
+            lines.append("  " + point.finding() + " outside the table, at " + (point.isAllowed() ? "" : "the excluded ")
+                    + String.join(" ", SweepAnswer.values(point)) + ": " + point.detail()
+                    + "; --claim names the claims that count\n");
+        }
     }
 
     private void record(Set<String> claims, Point point) {
@@ -179,7 +190,12 @@ final class ExplainSweepVerdicts {
     }
 
     private Set<String> open() {
+        return open(kind -> true);
+    }
+
+    private Set<String> open(Predicate<ClaimStatusTable.Kind> kinds) {
         return account.entries(ClaimStatus.NOT_CHECKED).stream()
+                .filter(claim -> kinds.test(claim.kind()))
                 .map(ClaimStatusTable.Entry::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

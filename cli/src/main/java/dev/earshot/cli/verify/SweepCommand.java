@@ -12,6 +12,7 @@ import dev.earshot.cli.options.Stated;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.variation.Sweep;
@@ -68,7 +69,8 @@ public final class SweepCommand extends Question {
     @Option(
             names = "--claim",
             paramLabel = "NAME",
-            description = "A claim that counts; may be given more than once (default: the properties and steps).")
+            description =
+                    "A claim that counts; may be given more than once (default: the goals, such as properties, steps and validity).")
     List<String> claims = List.of();
 
     @Mixin
@@ -115,22 +117,19 @@ public final class SweepCommand extends Question {
         }
     }
 
-    /** The claims that count: those that are named, else the properties and steps. */
+    /** The claims that count: those that are named, else the goals. */
     static Set<String> asked(Protocol<?> protocol, List<String> claims) {
         Stated.requireClaims(claims, "--claim", protocol);
-        Set<String> asked = new LinkedHashSet<>(claims);
         for (Claim<?> claim : protocol.spec().claims()) {
             if (claim.kind() == Claim.Kind.REACHABLE && claims.contains(claim.name())) {
                 throw new InputException("--claim: \"" + claim.name()
                         + "\" is a reachability claim, which this command cannot check; use explore");
             }
-            if (claims.isEmpty() && (claim.kind() == Claim.Kind.PROPERTY || claim.kind() == Claim.Kind.STEP)) {
-                asked.add(claim.name());
-            }
         }
+        Set<String> asked = claims.isEmpty() ? Goals.of(protocol.spec()) : new LinkedHashSet<>(claims);
         if (asked.isEmpty()) {
             throw new InputException(
-                    protocol.name() + " claims no property and no step; name an invariant with --claim");
+                    protocol.name() + " claims no property and no step; name an invariant or a lemma with --claim");
         }
         return asked;
     }

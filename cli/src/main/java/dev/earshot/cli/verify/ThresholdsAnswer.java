@@ -22,11 +22,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** What {@code thresholds} says. */
+/**
+ * What {@code thresholds} says.
+ *
+ * @param asked the goals, or the claims of {@code --claim}
+ * @param isSelection whether the user has named them, so that the others do not count
+ */
 @NullMarked
-record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedCondition derived, int tableWidth) {
+record ThresholdsAnswer(
+        Protocol<?> protocol, Set<String> asked, boolean isSelection, DerivedCondition derived, int tableWidth) {
     private enum Finding {
         PROVED,
         CONJECTURE,
@@ -40,6 +47,11 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
                 .orElse(derived.limit().isPresent() ? Finding.UNKNOWN : Finding.NONE);
     }
 
+    /** The claims that the condition was derived for. */
+    private List<String> claims() {
+        return Stream.concat(asked.stream(), derived.demanding().stream()).toList();
+    }
+
     Answer answer() {
         ClaimStatusTable account = account();
         List<String> unchecked = account.entries(ClaimStatus.DESELECTED).stream()
@@ -49,35 +61,40 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
         summary.put("condition", finding().name().toLowerCase(Locale.ROOT));
         summary.put("inequalities", derived.inequalities().size());
         summary.put("runs", derived.runs());
+        summary.put("unmet", derived.unmet().size());
         Exit exit = finding() == Finding.PROVED ? Exit.HOLDS : Exit.UNDECIDED;
         return new Answer(exit, text(), data(), summary).accounted(account, listed("not checked", unchecked));
     }
 
-    /** What the verification has proved under the condition. The claims that it did not need are not checked. */
+    /** What the verification has proved under the condition. A failure there says nothing against the author's constraints. */
     private ClaimStatusTable account() {
         ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
         derived.report().stream()
                 .flatMap(report -> ClaimAccounting.of(report).entries().stream())
                 .filter(claim -> account.has(claim.name()))
                 .forEach(claim -> account.record(claim.name(), claim.status(), claim.why()));
-        for (ClaimStatusTable.Entry claim : account.entries(ClaimStatus.NOT_CHECKED)) {
+        for (Report.ClaimReport claim : derived.unmet()) {
             account.record(
-                    claim.name(), claims.contains(claim.name()) ? ClaimStatus.UNDECIDED : ClaimStatus.DESELECTED);
+                    claim.name(), ClaimStatus.UNDECIDED, claim.verdict().strength() + " under the derived condition");
+        }
+        for (ClaimStatusTable.Entry claim : account.entries(ClaimStatus.NOT_CHECKED)) {
+            boolean counts = !isSelection || asked.contains(claim.name());
+            account.record(claim.name(), counts ? ClaimStatus.UNDECIDED : ClaimStatus.DESELECTED);
         }
         return account;
     }
 
     private String text() {
-        String subject = protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims);
+        String subject = protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims());
         if (derived.limit().isPresent()) {
-            return "GAVE UP " + subject + "\n\n  " + why(derived.limit().get()) + ", after "
-                    + Words.count(derived.runs(), "run") + " that refuted weaker conditions\n"
-                    + "  last proposed, and not known to be safe: " + condition()
-                    + "\n  fix a parameter as a constant, or state a condition and run verify\n" + form();
+            return "GAVE UP " + subject + "\n\n" + why(derived.limit().get());
         }
         if (derived.report().isEmpty()) {
+            Trace last = derived.lastRun().orElseThrow();
             return "NO CONDITION " + subject + "\n\n  " + Words.count(derived.runs(), "run")
-                    + " broke a claim under every condition that was tried; verify shows such a run\n" + form();
+                    + " broke a claim under every condition that was tried, within the ranges of the parameters\n"
+                    + listed("constraints that give the ranges", derived.kept()) + demanding() + form() + "\nthe last "
+                    + breaking(last);
         }
         StringBuilder text = new StringBuilder(finding() == Finding.PROVED ? "DERIVED " : "CONJECTURED ")
                 .append(subject + "\n\n  " + condition() + "\n\n");
@@ -86,6 +103,7 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
                 .append(listed("constraints that stay", derived.kept()))
                 .append(listed("constraints that these replace", derived.replaced()))
                 .append(listed("invariants that are false under it, and were left out", derived.unusedInvariants()))
+                .append(demanding())
                 .append(form());
         derived.inequalities().forEach(part -> text.append('\n').append(tooWeak(part)));
         // the file in which the condition was compiled is none of the author's
@@ -97,16 +115,47 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
             text.append("\nthe condition is a conjecture: no counterexample was found, but the proof is open;"
                     + " paste it, and run verify to see what is missing\n");
         }
-        return text.toString();
+        return text + unmet();
     }
 
-    private static String why(DerivedCondition.Limit limit) {
+    private String why(DerivedCondition.Limit limit) {
         return switch (limit) {
-            case EFFORT -> "the search for unsafe values reached its budget";
+            case EFFORT -> unfinished("the search for unsafe values reached its budget");
             case VERIFICATIONS ->
-                "the search among blocks cannot find the counterexamples for some unsafe values, perhaps"
-                        + " because they take many phases";
+                unfinished("the search among blocks cannot find the counterexamples for some unsafe values, perhaps"
+                        + " because they take many phases");
+            case RANGES ->
+                "  the search needs a group of at most " + ConditionForm.LARGEST_FIRST_GROUP
+                        + " processes and parameters of at most " + ConditionForm.LARGEST_FIRST_VALUE
+                        + " in size, and the ranges allow none\n"
+                        + listed("constraints that give the ranges", derived.kept())
+                        + "  widen the ranges while you derive the condition\n";
         };
+    }
+
+    private String unfinished(String reason) {
+        return "  " + reason + ", after " + Words.count(derived.runs(), "run") + " that refuted weaker conditions\n"
+                + "  last proposed, and not known to be safe: " + condition()
+                + "\n  fix a parameter as a constant, or state a condition and run verify\n" + demanding() + form();
+    }
+
+    private String demanding() {
+        return derived.demanding().isEmpty()
+                ? ""
+                : listed("claims that ask for more than the goals", derived.demanding())
+                        + "  if they only serve the proof, name the goals with --claim for a weaker condition\n";
+    }
+
+    private String unmet() {
+        if (derived.unmet().isEmpty() || finding() != Finding.PROVED) {
+            return "";
+        }
+        return "\nthe condition makes the algorithm safe, but under it\n"
+                + derived.unmet().stream()
+                        .map(claim -> "  " + claim.kind() + " \"" + claim.name() + "\" is "
+                                + claim.verdict().strength() + "\n")
+                        .collect(Collectors.joining())
+                + "paste it, and run verify to see what is missing; --claim names the claims that count\n";
     }
 
     private String condition() {
@@ -117,12 +166,14 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
 
     private String form() {
         ConditionForm form = derived.form();
+        DerivedCondition.Compared compared = derived.compared();
         return "  form: one or two linear inequalities, coefficients summing to at most " + form.weight()
                 + ", constant at most " + ConditionForm.LARGEST_CONSTANT + "\n"
                 + (derived.report().isEmpty()
                         ? ""
-                        : "  weakest of this form: every condition that allows more values for n <= "
-                                + form.largestGroup() + " is refuted\n");
+                        : "  weakest of this form: every condition that allows more "
+                                + (compared.isSample() ? "of " + compared.points() + " sampled values" : "values")
+                                + " for n <= " + compared.largestGroup() + " is refuted\n");
     }
 
     private static String listed(String heading, List<String> names) {
@@ -130,13 +181,13 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
     }
 
     private String tooWeak(Part part) {
-        String heading = "if " + part.text() + " is off by one, ";
-        return part.tooWeak()
-                .map(run -> heading + "a run breaks \""
-                        + run.violation().orElseThrow().claim() + "\"   " + point(run)
-                        + ", " + Words.count(run.schedule().rounds().size(), "round") + ", executed\n"
-                        + RunTable.of(run, tableWidth))
-                .orElse(heading + "no run was found\n");
+        return "if " + part.text() + " is off by one, "
+                + part.tooWeak().map(run -> "a " + breaking(run)).orElse("no run was found\n");
+    }
+
+    private String breaking(Trace run) {
+        return "run breaks \"" + run.violation().orElseThrow().claim() + "\"   " + point(run) + ", "
+                + Words.count(run.schedule().rounds().size(), "round") + ", executed\n" + RunTable.of(run, tableWidth);
     }
 
     private static String point(Trace run) {
@@ -148,7 +199,7 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
     private Map<String, Object> data() {
         Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));
         data.remove("parameters");
-        data.put("claims", List.copyOf(claims));
+        data.put("claims", claims());
         data.put(
                 "inequalities",
                 derived.inequalities().stream().map(ThresholdsAnswer::data).toList());
@@ -156,6 +207,8 @@ record ThresholdsAnswer(Protocol<?> protocol, Set<String> claims, DerivedConditi
         data.put("kept", derived.kept());
         data.put("replaced", derived.replaced());
         data.put("left_out", derived.unusedInvariants());
+        data.put("demanding", derived.demanding());
+        data.put("unmet", derived.unmet().stream().map(Report.ClaimReport::name).toList());
         Map<String, String> verdicts = new LinkedHashMap<>();
         Map<String, String> conditions = new LinkedHashMap<>();
         for (Report.ClaimReport claim : derived.report().map(Report::claims).orElse(List.of())) {

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "thresholds",
         description = {
             "Derive for which parameters PROTOCOL is safe, and print the condition as Java to paste.",
-            "The condition is proved for all n; the exit code is 2 if it stays a conjecture, or none is found."
+            "The condition is proved for all n; the exit code is 2 if it stays a conjecture, if none is found,"
+                    + " or if a termination or a reachable claim fails under it."
         })
 public final class ThresholdsCommand extends Question {
     @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
@@ -39,7 +40,7 @@ public final class ThresholdsCommand extends Question {
     @Option(
             names = "--claim",
             paramLabel = "NAME",
-            description = "A claim that must hold; may be given more than once (default: the properties and steps).")
+            description = "A claim that must hold; may be given more than once (default: all claims).")
     List<String> claims = List.of();
 
     @Override
@@ -59,9 +60,17 @@ public final class ThresholdsCommand extends Question {
         try (Decided decided = new Decided(console, null);
                 VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
             ThresholdDerivation<?> derivation = new ThresholdDerivation<>(
-                    protocol, asked, Options.usual(), told, SourceFolders.reader(console.directory()));
+                    protocol,
+                    claims.isEmpty() ? Set.of() : asked,
+                    Options.usual(),
+                    told,
+                    SourceFolders.reader(console.directory()));
             return new ThresholdsAnswer(
-                            protocol, asked, told.during(derivation::cancel, derivation::derive), console.tableWidth())
+                            protocol,
+                            asked,
+                            !claims.isEmpty(),
+                            told.during(derivation::cancel, derivation::derive),
+                            console.tableWidth())
                     .answer();
         }
     }

@@ -10,7 +10,6 @@ import dev.earshot.verifier.scope.VerdictScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -35,8 +34,6 @@ public final class ClosingSentence {
 
     /** Where an author states only invariants, up to so many are named. */
     private static final int NAMED_INVARIANTS = 4;
-
-    private static final Set<String> GOALS = Set.of("property", "step");
 
     private ClosingSentence() {}
 
@@ -101,7 +98,7 @@ public final class ClosingSentence {
     /** The goals by name, and the number of the claims that serve their proof. */
     private static String safety(Report report, List<ClaimReport> claims) {
         List<ClaimReport> goals = claims.stream()
-                .filter(claim -> GOALS.contains(claim.kind()) || ClaimAccounting.isOfConsensus(report, claim))
+                .filter(claim -> ClaimAccounting.isGoal(report, claim))
                 .toList();
         List<ClaimReport> named =
                 goals.isEmpty() ? claims.stream().limit(NAMED_INVARIANTS).toList() : goals;

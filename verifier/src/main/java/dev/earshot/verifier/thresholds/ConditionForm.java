@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The conditions among which one is derived: one or two linear inequalities over the parameters and n. Of two conditions,
@@ -11,11 +12,17 @@ import java.util.List;
  *
  * @param parameters how many there are
  * @param weight the most that the absolute values of the factors in an inequality add up to
- * @param largestGroup the points are counted up to this n
+ * @param largestGroup the points are counted up to this n, unless the ranges allow only larger groups
  */
 public record ConditionForm(int parameters, int weight, int largestGroup) {
     /** A sum is compared with a constant of at most this absolute value. */
     public static final int LARGEST_CONSTANT = 3;
+
+    /** The ranges must allow a group of at most this size, since runs are executed. */
+    public static final int LARGEST_FIRST_GROUP = 200;
+
+    /** The ranges must allow parameters of at most this absolute value, so that no sum overflows. */
+    public static final int LARGEST_FIRST_VALUE = 1_000_000;
 
     /** By the number of parameters. Each form has at most a few thousand sums, and as many points. */
     private static final List<ConditionForm> FORMS = List.of(
@@ -63,19 +70,10 @@ public record ConditionForm(int parameters, int weight, int largestGroup) {
                 .equals(BigInteger.ONE);
     }
 
-    /** All points of the small groups, with parameters from 0 to n. */
-    List<int[]> points() {
-        List<int[]> points = new ArrayList<>();
-        for (int n = 1; n <= largestGroup; n++) {
-            for (int index = 0; index < Math.pow(n + 1, parameters); index++) {
-                int[] point = new int[parameters + 1];
-                point[parameters] = n;
-                for (int i = 0, rest = index; i < parameters; i++, rest /= n + 1) {
-                    point[i] = rest % (n + 1);
-                }
-                points.add(point);
-            }
-        }
-        return points;
+    /** How many points the small groups have, with parameters from 0 to n. */
+    int points() {
+        return IntStream.rangeClosed(1, largestGroup)
+                .map(n -> (int) Math.pow(n + 1, parameters))
+                .sum();
     }
 }

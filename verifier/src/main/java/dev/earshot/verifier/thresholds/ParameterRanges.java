@@ -15,14 +15,19 @@ import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The values among which a condition is derived. A stated constraint is kept if it only gives ranges, as {@code 1 <= q <= n}
  * does, or has no parameter. The others are what the derived condition replaces. A parameter is from 0 to n, unless a kept
- * constraint bounds it on that side.
+ * constraint bounds it on that side, or puts it beyond that bound, as {@code tries >= 30} does.
  */
 final class ParameterRanges {
+    private static final int SMALLER = 0;
+    private static final int LARGER = 1;
+
     /** The names of the stated constraints that stay. */
     final List<String> kept = new ArrayList<>();
 
@@ -54,11 +59,18 @@ final class ParameterRanges {
                 replaced.add(constraint.name());
             }
         }
+        int smallest = IntStream.rangeClosed(1, ConditionForm.LARGEST_FIRST_GROUP)
+                .filter(this::allowsGroup)
+                .findFirst()
+                .orElse(1);
         for (int i = 0; i < parameters.size(); i++) {
-            if (!isBounded(parameters.get(i), 1)) {
+            OptionalLong least = stated(i, LARGER, smallest).max();
+            OptionalLong most =
+                    stated(i, SMALLER, ConditionForm.LARGEST_FIRST_GROUP).min();
+            if (least.isEmpty() && most.orElse(0) >= 0) {
                 added.add(bound(i, 1, 0));
             }
-            if (!isBounded(parameters.get(i), 0)) {
+            if (most.isEmpty() && least.orElse(0) <= smallest) {
                 added.add(bound(i, -1, 1));
             }
         }
@@ -83,11 +95,28 @@ final class ParameterRanges {
         return symbols.size() <= 1 && symbols.stream().allMatch(it -> it instanceof Apply apply && apply.arity() == 0);
     }
 
-    /** @param side 0 if the parameter is to be the smaller side of a comparison, and 1 for the larger */
-    private boolean isBounded(Function parameter, int side) {
+    /**
+     * The inclusive bounds that the kept constraints put on a parameter among n processes.
+     *
+     * @param side that of the comparisons on which the parameter stands
+     */
+    private LongStream stated(int parameter, int side, int n) {
         return conjuncts.stream()
                 .filter(this::isBound)
-                .anyMatch(it -> Rewriting.functions(((Apply) it).argument(side)).contains(parameter));
+                .map(Apply.class::cast)
+                .filter(it -> Rewriting.functions(it.argument(side)).contains(parameters.get(parameter)))
+                .mapToLong(it -> {
+                    long slack = atZero(it.argument(LARGER), n)
+                            - atZero(it.argument(SMALLER), n)
+                            - (it.is(Operator.LT) ? 1 : 0);
+                    return side == SMALLER ? slack : -slack;
+                });
+    }
+
+    private long atZero(Term side, int n) {
+        Structure.Builder values = Structure.of(n);
+        parameters.forEach(parameter -> values.set(parameter, new Value.Int(0)));
+        return ((Value.Int) Evaluator.evaluate(side, values.build())).value();
     }
 
     private Inequality bound(int parameter, int factor, int factorOfN) {
@@ -98,12 +127,24 @@ final class ParameterRanges {
                 0);
     }
 
-    /** Whether the kept constraints allow the point. */
-    boolean allows(int[] point) {
-        Structure.Builder values = Structure.of(point[parameters.size()]);
-        for (int i = 0; i < parameters.size(); i++) {
-            values.set(parameters.get(i), new Value.Int(point[i]));
-        }
-        return Evaluator.holds(Terms.and(conjuncts), values.build());
+    /** Whether the kept constraints without a parameter allow so many processes. */
+    boolean allowsGroup(int n) {
+        List<Term> ofGroup =
+                conjuncts.stream().filter(it -> parametersIn(it) == 0).toList();
+        return Evaluator.holds(Terms.and(ofGroup), Structure.of(n).build());
+    }
+
+    /** The least value of a parameter among n processes; {@link Integer#MIN_VALUE} if it has no bound. */
+    long least(int parameter, int n) {
+        return stated(parameter, LARGER, n)
+                .max()
+                .orElse(added.contains(bound(parameter, 1, 0)) ? 0 : Integer.MIN_VALUE);
+    }
+
+    /** The greatest value of a parameter among n processes; {@link Integer#MAX_VALUE} if it has no bound. */
+    long most(int parameter, int n) {
+        return stated(parameter, SMALLER, n)
+                .min()
+                .orElse(added.contains(bound(parameter, -1, 1)) ? n : Integer.MAX_VALUE);
     }
 }

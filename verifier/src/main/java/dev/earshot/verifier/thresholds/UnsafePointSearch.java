@@ -46,26 +46,32 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
     /** In a fixed random order. */
     private final List<int[]> untried;
 
-    /**
-     * @param ranges bound the parameters, besides the system's constraints
-     * @param points those of small groups
-     */
+    /** @param ranges bound the parameters, besides the system's constraints */
     UnsafePointSearch(
             Prover prover,
             Protocol<P> protocol,
             RoundSystem system,
             Set<String> claims,
             List<Inequality> ranges,
-            List<int[]> points) {
+            PointGrid grid) {
         int rounds = system.places().opening() + PHASES * system.places().perPhase();
+        int largest = Math.max(LARGEST, grid.largestValue());
         this.searches = IntStream.of(3, 4)
                 .mapToObj(blocks -> new BlockSearch<>(
-                        prover, protocol, system, claims, new BlockBounds(blocks, rounds, LARGEST, UNITS)))
+                        prover, protocol, system, claims, new BlockBounds(blocks, rounds, largest, UNITS)))
                 .toList();
-        this.ranges = ranges;
+        this.ranges = new ArrayList<>(ranges);
+        int largestGroup = Math.max(LARGEST, grid.largestGroup());
+        if (largest > largestGroup) {
+            // the bound was raised for a parameter, and a run among so many processes could not be executed
+            List<Integer> factors =
+                    new ArrayList<>(Collections.nCopies(system.parameters().size(), 0));
+            factors.add(-1);
+            this.ranges.add(new Inequality(factors, -largestGroup));
+        }
         this.variables = Stream.concat(system.parameters().stream().map(it -> Terms.apply(it)), Stream.of(Terms.n()))
                 .toList();
-        this.untried = new ArrayList<>(points);
+        this.untried = new ArrayList<>(grid.points());
         Collections.shuffle(untried, new Random(0));
     }
 

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class ConditionProposerTest {
     private static final ConditionForm FORM = new ConditionForm(1, 3, 6);
-    private static final List<int[]> POINTS = FORM.points();
+    private static final List<int[]> POINTS = IntStream.rangeClosed(1, FORM.largestGroup())
+            .boxed()
+            .flatMap(n -> IntStream.rangeClosed(0, n).mapToObj(value -> new int[] {value, n}))
+            .toList();
 
     private static boolean allows(List<Inequality> condition, int[] point) {
         return condition.stream().allMatch(it -> it.allows(point));
