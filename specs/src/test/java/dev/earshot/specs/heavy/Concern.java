@@ -13,21 +13,21 @@ import java.util.function.Predicate;
  */
 record Concern(String reason, List<HeavyPart> parts) {
     /**
-     * The concerns of changed files, in the order of the files.
+     * The concerns of changed files: first the tests that cover them, and then the others in the order of the files.
      *
      * @param covers lines with a test class, a tab, and the start of the paths that it covers without naming them
      */
     static List<Concern> of(List<String> changed, List<HeavyPart> all, PackageUses uses, List<String> covers) {
         Map<String, Predicate<HeavyPart>> byReason = new LinkedHashMap<>();
-        for (String file : changed) {
-            for (String line : covers) {
-                String[] cells = line.split("\t", -1);
-                if (file.startsWith(cells[1])) {
-                    byReason.putIfAbsent(
-                            cells[0] + " covers " + cells[1],
-                            part -> part.testClass().equals(cells[0]));
-                }
+        for (String line : covers) {
+            String[] cells = line.split("\t", -1);
+            if (changed.stream().anyMatch(file -> file.startsWith(cells[1]))) {
+                byReason.put(
+                        cells[0] + " covers a changed file",
+                        part -> part.testClass().equals(cells[0]));
             }
+        }
+        for (String file : changed) {
             PackageUses.classOf(file)
                     .ifPresent(name -> byReason.putIfAbsent(
                             name + " has changed", part -> part.testClass().equals(name)));

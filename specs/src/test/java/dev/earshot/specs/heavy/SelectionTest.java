@@ -99,7 +99,7 @@ class SelectionTest {
     void a_test_is_concerned_by_its_own_source_and_by_the_paths_that_it_covers() throws IOException {
         assertThat(named(concerns("README.md", "m/data/input.txt", path("test", "front/DriverTest"))))
                 .containsExactly(
-                        "m/ApartTest covers m/data/ [ApartTest#a]",
+                        "m/ApartTest covers a changed file [ApartTest#a]",
                         "m/DriverTest has changed [DriverTest#a]",
                         "tests dev.earshot.front [CommandTest#a, DriverTest#a]");
     }
@@ -127,9 +127,9 @@ class SelectionTest {
 
         assertThat(turns)
                 .containsExactly(
-                        List.of("MiddleTest#a", "CommandTest#a", "ApartTest#a"),
-                        List.of("MiddleTest#b", "CommandTest#a", "ApartTest#a"),
-                        List.of("MiddleTest#c", "CommandTest#a", "ApartTest#a"));
+                        List.of("ApartTest#a", "MiddleTest#a", "CommandTest#a"),
+                        List.of("ApartTest#a", "MiddleTest#b", "CommandTest#a"),
+                        List.of("ApartTest#a", "MiddleTest#c", "CommandTest#a"));
     }
 
     @Test
