@@ -145,6 +145,14 @@ class ThresholdsCommandTest {
 
     @Test
     @Tag("heavy")
+    void a_lower_bound_on_the_quorum_does_not_make_the_condition_stricter() throws IOException {
+        Ran ran = thresholds("spec.constrain(\"large\", p -> p.q >= 30);", "-P", "q=30");
+
+        assertThat(ran.out()).startsWith("DERIVED Poll   for agreement\n\n  2 q > n\n");
+    }
+
+    @Test
+    @Tag("heavy")
     void nor_does_one_on_n_change_the_condition() throws IOException {
         Ran ran = thresholds("spec.constrain(\"many\", p -> p.n() >= 61);", "-P", "q=61");
 

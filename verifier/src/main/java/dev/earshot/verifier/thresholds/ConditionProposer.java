@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Finds the most liberal condition of a form that excludes all points known to be unsafe. Where several allow as many
- * points, it takes one inequality rather than two, and small factors rather than large ones.
+ * points, it takes one inequality rather than two, small factors rather than large ones, and then the weaker constant.
  */
 final class ConditionProposer {
     /**
@@ -67,6 +67,7 @@ final class ConditionProposer {
                 set(byBound[Math.min(sum, most) + most], p);
             }
         }
+        int first = candidates.size();
         long[] higher = new long[byBound[0].length];
         for (int bound = most; bound >= -most; bound--) {
             long[] allowed = byBound[bound + most];
@@ -75,7 +76,7 @@ final class ConditionProposer {
                 allowed[word] |= higher[word];
                 count += Long.bitCount(allowed[word]);
             }
-            candidates.add(new Candidate(new Inequality(factors, bound), allowed, count));
+            candidates.add(first, new Candidate(new Inequality(factors, bound), allowed, count));
             higher = allowed;
         }
     }

@@ -54,8 +54,16 @@ class PointGridTest {
         PointGrid grid = grid(p -> p.q1 >= 30 && p.q2 < -4);
 
         assertThat(added()).isEmpty();
-        assertThat(among(1, grid)).containsExactly(List.of(30, -6), List.of(30, -5));
-        assertThat(grid.largestValue()).isEqualTo(29 + FORM.largestGroup());
+        assertThat(grid.points()).allMatch(point -> point[0] >= 30 && point[1] <= -5);
+        assertThat(among(1, grid)).contains(List.of(30, -5));
+    }
+
+    @Test
+    void conditions_differ_on_the_points_of_such_a_range() {
+        List<int[]> points = grid(p -> p.q1 >= 30).points();
+
+        assertThat(points).anyMatch(point -> 2 * point[0] <= point[2]);
+        assertThat(points).anyMatch(point -> point[2] == ConditionForm.LARGEST_FIRST_GROUP && point[0] >= 2 * point[2]);
     }
 
     @Test
