@@ -110,10 +110,11 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
         SystemProofs<P> start = new SystemProofs<>(stated, before);
         Search<P> anew = search(start, InvariantSearch.Pass.BY_PHASES, this::tellOpen);
-        SystemProofs<P> proved = anew.proofs().get();
-        SystemProofs<P> best = extended.filter(it -> proved.unproved().containsAll(it.unproved()))
+        SystemProofs<P> byPhases = anew.proofs().get();
+        SystemProofs<P> proved =
+                anew.hasFailedComposed() && !byPhases.isAllProved() ? searchedByRounds(byPhases) : byPhases;
+        return extended.filter(it -> proved.unproved().containsAll(it.unproved()))
                 .orElse(proved);
-        return anew.hasFailedComposed() && !best.isAllProved() ? searchedByRounds(best) : best;
     }
 
     /** Goes on from the lemmas of a file. Nobody is told of a failure, since the search without them follows. */
