@@ -87,6 +87,9 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
             return "";
         }
         List<Integer> groups = Sweep.groups(protocol.withParameters(point.parameters()));
+        if (groups.isEmpty()) {
+            return " for some n";
+        }
         int least = groups.get(0);
         int most = groups.get(groups.size() - 1);
         if (groups.size() <= most - least) {

@@ -33,8 +33,11 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 public final class Sweep<P extends RoundProcess<?, ?>> {
-    /** Values that the constraints allow in no group up to this size count as excluded. */
+    /** {@link #groups} lists the allowed sizes up to this one. */
     public static final int LARGEST_GROUP = 64;
+
+    /** Values that the constraints allow in no group up to this size count as excluded. */
+    private static final int LARGEST_ALLOWING_GROUP = 10_000;
 
     /** What is known of the claims for some values. */
     public enum Finding {
@@ -83,8 +86,13 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
      */
     public Point forEveryGroup(Map<String, Integer> values) {
         Protocol<P> member = family.withParameters(values).fixed();
-        boolean isAllowed = !groups(member).isEmpty();
+        boolean isAllowed = isAllowed(member);
         return judged(values, isAllowed, verifier.verify(isAllowed ? member : unconstrained(member), claims));
+    }
+
+    static boolean isAllowed(Protocol<?> member) {
+        return IntStream.rangeClosed(1, LARGEST_ALLOWING_GROUP)
+                .anyMatch(n -> member.brokenConstraint(n).isEmpty());
     }
 
     /** The whole family, as far as its constraints allow it. */
