@@ -23,7 +23,7 @@ record CorpusRow(Map<String, String> cells) {
         /** In every run of CI, and with the heavy tests. */
         CI,
         HEAVY,
-        /** Only if it is named: it is a near-duplicate that a benchmark needs, or it is slow and stays open. */
+        /** Only if it is named: no column decides it, or it is a near-duplicate. */
         NAMED
     }
 
