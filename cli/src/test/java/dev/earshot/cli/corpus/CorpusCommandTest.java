@@ -112,6 +112,21 @@ class CorpusCommandTest {
     }
 
     @Test
+    @Tag("heavy")
+    void an_open_input_is_answered_by_the_report_before_the_long_searches() throws Exception {
+        CorpusRow open = new CorpusRow(Map.of("input", "registers/CasPaxos", "right", "safe"));
+
+        try (CorpusRunner runner = new CorpusRunner(VerifierBuild.current(), folder, Optional.empty())) {
+            Answer answer = runner.answer(open);
+
+            assertThat(answer.outcome()).isEqualTo(Answer.Outcome.OPEN);
+            assertThat(answer.open()).isNotEmpty();
+            assertThat(Files.readAllLines(runner.folder(open).resolve("output.txt")))
+                    .anyMatch(line -> line.endsWith(CorpusRunner.LONG_SEARCHES));
+        }
+    }
+
+    @Test
     @Tag("slow")
     void a_release_gets_a_column_of_its_own() throws IOException {
         String jar = System.getProperty("previous.jar", "");

@@ -27,7 +27,7 @@ final class CorpusRunner implements AutoCloseable {
     static final Path RESULTS = Repository.root().resolve("target/corpus");
 
     /** After this progress line, only a refutation can change the report. */
-    private static final String LONG_SEARCHES = "long searches for runs against the open claims follow";
+    static final String LONG_SEARCHES = "long searches for runs against the open claims follow";
 
     private final VerifierBuild build;
     private final Path results;

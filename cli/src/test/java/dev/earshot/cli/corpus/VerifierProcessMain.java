@@ -41,9 +41,9 @@ final class VerifierProcessMain {
         System.exit(0);
     }
 
+    /** Prints the progress lines, at one of which a verification may be stopped. */
     private static Console console(PrintStream out) {
         Path here = Path.of("").toAbsolutePath();
-        return new Console(
-                here, here.resolve("caches"), out, out, false, false, false, System::nanoTime, new Folders());
+        return new Console(here, here.resolve("caches"), out, out, false, true, false, System::nanoTime, new Folders());
     }
 }
