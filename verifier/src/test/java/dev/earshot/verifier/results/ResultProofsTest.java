@@ -274,10 +274,10 @@ class ResultProofsTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Buy());
+            return List.of(new Pay());
         }
 
-        final class Buy extends Buyer.Greeting {
+        final class Pay extends Buyer.Greeting {
             @Override
             public void update(Mailbox<Integer> in) {
                 if (limit >= 1 && !in.isEmpty()) {
