@@ -35,7 +35,7 @@ class StagesTest {
     private static final String PACKAGE = "mvn -B -q -Parchive -DskipTests package";
     private static final String SLOW =
             "mvn -B -Pheavy -Dgroups=(catalogue | slow) & !heavy -Dprevious.jar=previous.jar verify";
-    private static final String HEAVY = "heavy --minutes 5 --limit 15";
+    private static final String HEAVY = "heavy --minutes 3 --limit 15";
     private static final String JDK = "mvn -B on a newer JDK";
     private static final List<String> ALL = List.of(
             FORMAT, "lint-scripts", "previous-release", BUILD, "neighbours", "previous-release", SLOW, HEAVY, JDK);
@@ -138,12 +138,12 @@ class StagesTest {
         environment.put("HEAVY_BASE", "main");
 
         assertThat(ci("--resume", "heavy").calls())
-                .containsExactly(PACKAGE, "heavy --minutes 5 --base main --limit 15");
+                .containsExactly(PACKAGE, "heavy --minutes 3 --base main --limit 15");
 
         environment.put("HEAVY_TURN", "7");
 
         assertThat(ci("--resume", "heavy").calls())
-                .containsExactly(PACKAGE, "heavy --minutes 5 --base main --turn 7 --limit 15");
+                .containsExactly(PACKAGE, "heavy --minutes 3 --base main --turn 7 --limit 15");
     }
 
     @Test
