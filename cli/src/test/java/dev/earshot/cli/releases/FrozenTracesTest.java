@@ -61,8 +61,7 @@ class FrozenTracesTest {
         "SIXTH, simulate-Auction, 0",
         "SEVENTH, simulate-Tally, 0",
         "SEVENTH, simulate-Auction, 0",
-        "SEVENTH, simulate-OneStepPaxos, 0",
-        "EIGHTH, simulate-ToldLimit, 1"
+        "SEVENTH, simulate-OneStepPaxos, 0"
     })
     void other_traces_replay_without_a_migration(FrozenRelease release, String name, int exit) throws IOException {
         CommandResult ran = CommandResult.in(
@@ -70,6 +69,18 @@ class FrozenTracesTest {
 
         assertThat(ran.out()).contains(" same=true").doesNotContain("recorded fields");
         assertThat(ran.exit()).isEqualTo(exit);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_trace_in_which_a_told_result_breaks_a_claim_replays() throws IOException {
+        Path trace = FrozenRelease.EIGHTH.file("traces/simulate-ToldLimit.itf.json");
+        Path classes = FrozenRelease.EIGHTH.compile("refuted");
+
+        CommandResult ran = CommandResult.in(folder, "replay", trace, "--classpath", classes);
+
+        assertThat(ran.out()).contains(" same=true").doesNotContain("recorded fields");
+        assertThat(ran.exit()).isEqualTo(1);
     }
 
     @ParameterizedTest
