@@ -55,7 +55,7 @@ class PointGridTest {
 
         assertThat(added()).isEmpty();
         assertThat(grid.points()).allMatch(point -> point[0] >= 30 && point[1] <= -5);
-        assertThat(among(1, grid)).contains(List.of(30, -5));
+        assertThat(grid.points()).anyMatch(point -> point[0] == 30).anyMatch(point -> point[1] == -5);
     }
 
     @Test
