@@ -27,18 +27,21 @@ public final class Main {
      * What nobody caught. Left to Java, it would end the main thread with exit code 1, that of a refuted claim, and the
      * command would wait for ever for another thread that ran out of memory.
      */
-    private static final class Uncaught implements Thread.UncaughtExceptionHandler {
+    static final class Uncaught implements Thread.UncaughtExceptionHandler {
         private final Thread main;
         private final PrintStream err;
         private final byte[] outOfMemory = (OutOfMemoryReport.ERROR + "\n").getBytes(StandardCharsets.UTF_8);
         private final int badInput = Exit.BAD_INPUT.code();
 
-        /** Released first, so that there is room to report. */
+        /** Room to end the child processes. Another thread may take it, so the report and the exit need no memory. */
         private byte[] reserve = new byte[1 << 18];
 
         Uncaught(Thread main, PrintStream err) {
             this.err = err;
             this.main = main;
+            // the first call of a method loads and links classes, which takes memory
+            OutOfMemoryReport.caused(new Error());
+            err.write(outOfMemory, 0, 0);
         }
 
         @Override

@@ -150,17 +150,54 @@ class LimitsTest {
     @Test
     void running_out_of_memory_is_one_line_and_bad_input() throws Exception {
         Files.writeString(folder.resolve("long.json"), "[" + "[],".repeat(2_000_000) + "[]]");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx16m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "replay",
-                        "long.json")
-                .directory(folder.toFile())
-                .start();
+
+        assertRunsOutOfMemory(Main.class, "replay", "long.json");
+    }
+
+    @Tag("medium")
+    @Test
+    void so_it_is_if_the_heap_stays_full() throws Exception {
+        assertRunsOutOfMemory(Hoarder.class);
+    }
+
+    /** Fills the heap and releases nothing, as when the main thread fails while the command's thread goes on. */
+    static final class Hoarder {
+        static Object[] chain = {};
+
+        private Hoarder() {}
+
+        public static void main(String[] args) {
+            Thread.setDefaultUncaughtExceptionHandler(new Main.Uncaught(Thread.currentThread(), System.err));
+            // the first failures still free what soft references and cleaners hold
+            for (int failures = 0; ; failures++) {
+                try {
+                    fill();
+                } catch (Error full) {
+                    // naming OutOfMemoryError here would load it on the handler's behalf
+                    if (failures == 8) {
+                        throw full;
+                    }
+                }
+            }
+        }
+
+        private static void fill() {
+            while (true) {
+                chain = new Object[] {chain};
+            }
+        }
+    }
+
+    private void assertRunsOutOfMemory(Class<?> main, String... arguments) throws Exception {
+        ProcessBuilder java = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx16m",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName());
+        java.command().addAll(List.of(arguments));
+        Process process = java.directory(folder.toFile()).start();
 
         assertThat(new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("error: Java ran out of memory or threads, with a heap of 15 MiB")
