@@ -13,6 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Memoised traversals: each shared part of a term is visited once.
@@ -112,10 +113,20 @@ public final class Rewriting {
      * @throws IllegalArgumentException if the rule gives a term with other free variables
      */
     public static Term replace(Term term, BiFunction<Function, List<Term>, Term> rule) {
-        return replace(term, rule, new HashMap<>());
+        return replace(term, rule, null, new HashMap<>());
     }
 
-    private static Term replace(Term term, BiFunction<Function, List<Term>, Term> rule, Map<Term, Term> done) {
+    /** That the formula holds for every value of a constant. */
+    public static Term generalise(Term formula, Function constant) {
+        Var fresh = Var.fresh(constant.name(), Terms.apply(constant).sort());
+        BiFunction<Function, List<Term>, Term> rule =
+                (function, arguments) -> function.equals(constant) ? fresh : Terms.apply(function, arguments);
+        return Terms.forAll(fresh, replace(formula, rule, fresh, new HashMap<>()));
+    }
+
+    /** @param fresh a variable that the rule may return, since no binder has it */
+    private static Term replace(
+            Term term, BiFunction<Function, List<Term>, Term> rule, @Nullable Var fresh, Map<Term, Term> done) {
         Term known = done.get(term);
         if (known != null) {
             return known;
@@ -124,16 +135,18 @@ public final class Rewriting {
         if (term instanceof Apply apply) {
             List<Term> arguments = new ArrayList<>();
             for (Term argument : apply.arguments()) {
-                arguments.add(replace(argument, rule, done));
+                arguments.add(replace(argument, rule, fresh, done));
             }
             if (apply.symbol() instanceof Function function) {
                 result = rule.apply(function, arguments);
-                requireKnown(result, Variables.union(arguments, Term::free), term);
+                if (result != fresh) {
+                    requireKnown(result, Variables.union(arguments, Term::free), term);
+                }
             } else if (!arguments.equals(apply.arguments())) {
                 result = Terms.rebuild(apply.symbol(), arguments);
             }
         } else if (term instanceof Bind bind) {
-            Term body = replace(bind.body(), rule, done);
+            Term body = replace(bind.body(), rule, fresh, done);
             result = body == bind.body() ? term : Terms.rebind(bind.binder(), bind.variables(), body);
         }
         done.put(term, result);

@@ -2,7 +2,6 @@ package dev.earshot.verifier.lemmas;
 
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.inference.search.RestoredLemmas;
@@ -11,8 +10,6 @@ import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -37,21 +34,6 @@ public final class LemmaText {
         this.system = system;
         this.rounds = RoundNames.of(protocol.rounds());
         this.properties = RestoredLemmas.properties(system);
-    }
-
-    /** The functions that mean the same in every state, so that an invariant may speak of them. */
-    public static List<Function> vocabulary(RoundSystem system) {
-        List<Function> known = new ArrayList<>(List.of(
-                Function.N,
-                Function.NUMBER,
-                Function.POSITION,
-                Function.IN_TURN,
-                Vocabulary.PHASE,
-                Vocabulary.COORDINATOR,
-                Vocabulary.ALIVE));
-        known.addAll(system.parameters());
-        system.functions().forEach(field -> known.addAll(List.of(field, Tense.INITIAL.of(field))));
-        return known;
     }
 
     /** The text of a file. A formula that the format cannot hold is left out, and will be inferred again. */
@@ -99,7 +81,7 @@ public final class LemmaText {
 
     /** Hands over the lemmas of a text, and returns why lines were skipped. */
     public List<String> read(String text, RestoredLemmas into) {
-        FormulaText formulas = new FormulaText(vocabulary(system));
+        FormulaText formulas = new FormulaText(system.stateVocabulary());
         List<String> lines = text.lines().toList();
         List<String> problems = new ArrayList<>();
         int seen = 0;

@@ -6,12 +6,9 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.inference.clauses.UnspokenFields;
 import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.lemmas.LemmaText;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -298,12 +295,10 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isOfState(Collection<StoredTerm> formulas) {
-        List<Function> known = LemmaText.vocabulary(stated.system);
         return formulas.stream()
                 .map(StoredTerm::term)
-                .allMatch(it -> it.free().isEmpty()
-                        && Rewriting.functions(it).stream()
-                                .allMatch(used -> known.contains(used) || used.role() == Role.UNSPECIFIED));
+                .allMatch(it ->
+                        it.free().isEmpty() && Rewriting.functions(it).stream().allMatch(stated.system::isOfState));
     }
 
     /** The names that no lemma may have: obligations, runs and the proofs of parts refer to a claim by its name. */

@@ -189,12 +189,18 @@ final class ResultVerdicts {
     }
 
     private ClaimReport withheld(ClaimReport claim) {
+        String example = example(claim.name());
+        String strengthening = example.isEmpty()
+                ? "if no told result can break it, state as an invariant what holds of all processes once one has an"
+                        + " output; otherwise "
+                : "";
         Verdict unknown = new Verdict.Unknown(
                 "it is proved of the results that processes compute, but not of one that a process is told by another"
-                        + example(claim.name()),
+                        + example,
                 Optional.empty(),
                 "",
-                forbidding() + "; or, if only computed results are meant, name the claim in spec.allowTelling(\""
+                strengthening + forbidding()
+                        + "; or, if only computed results are meant, name the claim in spec.allowTelling(\""
                         + claim.name() + "\")");
         return new ClaimReport(claim.name(), claim.kind(), claim.where(), unknown, claim.scope(), claim.obligations());
     }

@@ -7,7 +7,6 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -20,6 +19,7 @@ import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -47,10 +47,9 @@ public final class ResultProofs {
 
     private final RoundSystem system;
     private final OutputReading output;
-    private final Predicate<String> isProved;
     private final Solver solver;
     private final Premises premises;
-    private final ComposedObligations composed;
+    private final Corollaries corollaries;
     private final ToldView view;
     private final Map<String, List<Obligation>> obligations = new HashMap<>();
     private final IdentityHashMap<Obligation, Boolean> alone = new IdentityHashMap<>();
@@ -63,10 +62,9 @@ public final class ResultProofs {
     public ResultProofs(RoundSystem system, OutputReading output, Predicate<String> isProved, Solver solver) {
         this.system = system;
         this.output = output;
-        this.isProved = isProved;
         this.solver = solver;
         this.premises = new Premises(system);
-        this.composed = new ComposedObligations(system);
+        this.corollaries = new Corollaries(system, output, isProved, solver);
         this.view = new ToldView(system, output);
     }
 
@@ -77,7 +75,10 @@ public final class ResultProofs {
 
     /** Whether a proved claim is proved of told results too. */
     public boolean holdsIfTold(String claim) {
-        return obligations(claim).stream().allMatch(this::isValid) || outputsAppearTogether();
+        List<Obligation> open = obligations(claim).stream()
+                .dropWhile(it -> isValid(it, List.of()))
+                .toList();
+        return open.isEmpty() || outputsAppearTogether() || followByInduction(claim, open);
     }
 
     /**
@@ -93,7 +94,7 @@ public final class ResultProofs {
                 .filter(function -> !output.functions().contains(function))
                 .collect(Collectors.toSet());
         return obligations(claim).stream()
-                .filter(it -> it.claim().kind() != Kind.STEP)
+                .filter(it -> !it.isOfStep())
                 .anyMatch(it -> !Collections.disjoint(Rewriting.functions(it.goal()), changing) && !followsAlone(it));
     }
 
@@ -102,14 +103,11 @@ public final class ResultProofs {
      * a told result changes no state, whatever the claims say of it.
      */
     private boolean outputsAppearTogether() {
-        String name = "all have an output, or none";
-        return solver.provesAtOnce(premises.sequent(name, premises.constants(), name, system.initially(allOrNone(0))))
-                && IntStream.range(0, system.rounds().size()).allMatch(round -> {
-                    List<Labelled> known = new ArrayList<>(premises.stepping(round));
-                    known.add(new Labelled(name, allOrNone(round)));
-                    Term after = system.after(round, allOrNone(system.places().place(round + 1)));
-                    return solver.proves(premises.sequent(name, known, name + ", after", after));
-                });
+        return corollaries.isInvariant("all have an output, or none", byPlace(this::allOrNone));
+    }
+
+    private List<Term> byPlace(IntFunction<Term> formula) {
+        return IntStream.range(0, system.rounds().size()).mapToObj(formula).toList();
     }
 
     private Term allOrNone(int round) {
@@ -117,8 +115,45 @@ public final class ResultProofs {
         return Terms.or(Terms.forAll(output.process(), present), Terms.forAll(output.process(), Terms.not(present)));
     }
 
+    /**
+     * A teller may have decided long ago, and the invariants need not remember why. The step claim "a new decision is
+     * positive" says nothing of an old one. So this proves by induction that telling is harmless in every state, which
+     * here means that every decision is positive, and then the obligations from that.
+     */
+    private boolean followByInduction(String claim, List<Obligation> open) {
+        String name = "telling keeps " + claim;
+        List<Term> lemma = byPlace(round -> harmless(claim, round));
+        return corollaries.isInvariant(name, lemma)
+                && open.stream().allMatch(it -> {
+                    Labelled before = new Labelled(name, lemma.get(it.round()));
+                    Labelled after = corollaries.atEnd(name, lemma, it.round());
+                    return isValid(it, it.isOfStep() ? List.of(before, after) : List.of(before));
+                });
+    }
+
+    /**
+     * That telling, with no other change, does not break the claim at the start of this round. Where the claim is not
+     * stated, it is read as at the next round where it is, to which the induction must carry it.
+     */
+    private Term harmless(String claim, int round) {
+        List<Obligation> all = obligations(claim);
+        int stated = all.stream()
+                .map(Obligation::round)
+                .min(Comparator.comparingInt(
+                        it -> Math.floorMod(it - round, system.rounds().size())))
+                .orElseThrow();
+        return Terms.and(all.stream()
+                .filter(it -> it.round() == stated)
+                .map(it -> system.stuttering(Terms.implies(it.own(), ToldView.ofEveryTeller(it.goal()))))
+                .toList());
+    }
+
     /** What a claim says at one round of computed results, and what must follow once results are told. */
-    private record Obligation(GuidedClaim claim, int round, Term own, Term goal) {}
+    private record Obligation(GuidedClaim claim, int round, Term own, Term goal) {
+        boolean isOfStep() {
+            return claim.kind() == Kind.STEP;
+        }
+    }
 
     /**
      * A claim must be true of told results, and so must its side conditions: that it does not throw, that nothing
@@ -184,49 +219,30 @@ public final class ResultProofs {
         });
     }
 
-    /** The other claims may use all that is proved. */
-    private boolean isValid(Obligation it) {
+    /** The other claims may use all that is proved, and these lemmas. */
+    private boolean isValid(Obligation it, List<Labelled> lemmas) {
         if (followsAlone(it)) {
             return true;
         }
-        int round = it.round();
-        List<Labelled> all = new ArrayList<>(it.claim().kind() == Kind.STEP ? across(round) : premises.at(round));
-        all.add(own(it));
-        all.addAll(stated(round, isProved, Kind.PROPERTY, Kind.PROPERTY_SINCE_START));
-        Sequent single = premises.sequent(name(it), all, name(it), it.goal());
-        return solver.proves(single)
-                || composed.withEarlierRounds(round, single)
-                        .filter(solver::proves)
-                        .isPresent();
-    }
-
-    private List<Labelled> across(int round) {
-        List<Labelled> known = new ArrayList<>(premises.stepping(round));
-        known.addAll(stated(round, isProved, Kind.STEP));
-        Stream.concat(system.presence().stream(), system.claims().stream().filter(it -> isProved.test(it.name())))
-                .filter(claim -> claim.kind() != Kind.STEP && claim.kind() != Kind.REACHABLE)
-                .forEach(claim -> premises.atEnd(claim, round).ifPresent(known::add));
-        return known;
-    }
-
-    private List<Labelled> stated(int round, Predicate<String> names, Kind... kinds) {
-        return output.claims().stream()
-                .filter(claim -> names.test(claim.name()) && List.of(kinds).contains(claim.kind()))
-                .flatMap(claim -> claim.at(round).map(at -> new Labelled(claim.name(), at.formula())).stream())
-                .toList();
+        List<Labelled> given =
+                Stream.concat(Stream.of(own(it)), lemmas.stream()).toList();
+        Labelled goal = new Labelled(name(it), it.goal());
+        return it.isOfStep()
+                ? corollaries.holdsAcross(it.round(), given, goal)
+                : corollaries.holdsAt(it.round(), given, goal);
     }
 
     /** Whether the step claims of these names say that no output changes, in whichever words. */
     public boolean claimsIrrevocability(Predicate<String> names) {
         return output.irrevocability()
-                .filter(goal -> follows(goal, round -> stated(round, names, Kind.STEP)))
+                .filter(goal -> follows(goal, round -> output.stated(round, names, Kind.STEP)))
                 .isPresent();
     }
 
     /** Whether the claims of these names say that all outputs are equal, in whichever words. */
     public boolean claimsAgreement(Predicate<String> names) {
         return output.agreement()
-                .filter(goal -> follows(goal, round -> stated(round, names, Kind.INVARIANT, Kind.PROPERTY)))
+                .filter(goal -> follows(goal, round -> output.stated(round, names, Kind.INVARIANT, Kind.PROPERTY)))
                 .isPresent();
     }
 

@@ -14,6 +14,7 @@ import dev.earshot.verifier.transition.OutputReading;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,7 +29,11 @@ import java.util.function.UnaryOperator;
 final class ToldView {
     private static final Function IS_TOLD = Function.of("is-told", List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
     private static final Function IS_TOLD_IN_ROUND = IS_TOLD.as("is-told-in-round", Role.ENVIRONMENT);
-    private static final Term TELLER = Terms.apply(Function.of("the-teller", List.of(), Sort.PID, Role.ENVIRONMENT));
+    private static final Function THE_TELLER = Function.of("the-teller", List.of(), Sort.PID, Role.ENVIRONMENT);
+    private static final Term TELLER = Terms.apply(THE_TELLER);
+
+    /** The symbols that say who is told. */
+    static final Set<Function> TOLD_SETS = Set.of(IS_TOLD, IS_TOLD_IN_ROUND);
 
     private final RoundSystem system;
     private final OutputReading output;
@@ -45,6 +50,11 @@ final class ToldView {
             resolved = resolved(resolved, moment.of(OutputReading.SOURCE), p -> takes(p, moment, round));
         }
         return resolved;
+    }
+
+    /** A restated claim for all tellers. An induction needs that, since one output may be computed from another. */
+    static Term ofEveryTeller(Term restated) {
+        return Rewriting.generalise(restated, THE_TELLER);
     }
 
     /** @param takes says when the source of a process is the teller; otherwise it is the process itself */

@@ -4,12 +4,14 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -58,6 +60,14 @@ public record OutputReading(
                 .flatMap(term -> Rewriting.functions(term).stream())
                 .filter(functions::contains)
                 .collect(Collectors.toSet());
+    }
+
+    /** What the claims of these names and kinds say at a round. */
+    public List<Labelled> stated(int round, Predicate<String> names, StatedClaim.Kind... kinds) {
+        return claims.stream()
+                .filter(claim -> names.test(claim.name()) && List.of(kinds).contains(claim.kind()))
+                .flatMap(claim -> claim.at(round).map(at -> new Labelled(claim.name(), at.formula())).stream())
+                .toList();
     }
 
     /** The reading with its terms changed. */

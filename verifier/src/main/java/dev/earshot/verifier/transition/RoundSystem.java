@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -214,6 +215,33 @@ public record RoundSystem(
         return variables.stream()
                 .flatMap(variable -> variable.functions().stream())
                 .toList();
+    }
+
+    /** The functions that mean the same in every state, so that an invariant may speak of them. */
+    public List<Function> stateVocabulary() {
+        List<Function> known = new ArrayList<>(List.of(
+                Function.N,
+                Function.NUMBER,
+                Function.POSITION,
+                Function.IN_TURN,
+                Vocabulary.PHASE,
+                Vocabulary.COORDINATOR,
+                Vocabulary.ALIVE));
+        known.addAll(parameters);
+        functions().forEach(field -> known.addAll(List.of(field, Tense.INITIAL.of(field))));
+        return known;
+    }
+
+    /** Whether induction is sound for a formula with this symbol. Heard-of sets and the next state change their meaning. */
+    public boolean isOfState(Function symbol) {
+        return symbol.role() == Role.UNSPECIFIED || stateVocabulary().contains(symbol);
+    }
+
+    /** Reads a formula about a round as if that round changed no field. */
+    public Term stuttering(Term formula) {
+        Map<Function, Function> renamed = new HashMap<>(Map.of(Vocabulary.ALIVE_AFTER, Vocabulary.ALIVE));
+        functions().forEach(function -> renamed.put(Tense.AFTER.of(function), function));
+        return Rewriting.rename(formula, renamed);
     }
 
     /** Shifts a formula about the start of a round to the end of the round with this place in the phase. */

@@ -39,6 +39,9 @@ class ResultVerdictsTest {
             "\"agreement\" compares the outputs of one round, so results can still differ"
                     + " if an output changes; claim Consensus.irrevocability() as well";
 
+    private static final String STRENGTHEN = "if no told result can break it, state as an invariant what holds of all"
+            + " processes once one has an output; otherwise ";
+
     private static final String SOME_RUN = ": with the inputs [0-9,]+ it is false once p[0-9] is told the result [0-9]";
 
     /** Puts out 7 once it has heard anybody, unless that is more than its budget, which may grow. */
@@ -214,7 +217,8 @@ class ResultVerdictsTest {
                     .matches("it is proved of the results that processes compute, but not of one that a process is told"
                             + " by another" + example);
             assertThat(unknown.hint())
-                    .isEqualTo("state spec.forbidTelling(); or, if only computed results are meant, name the claim in"
+                    .isEqualTo((example.isEmpty() ? STRENGTHEN : "")
+                            + "state spec.forbidTelling(); or, if only computed results are meant, name the claim in"
                             + " spec.allowTelling(\"" + LIMIT + "\")");
         });
         assertThat(report.exitCode()).isEqualTo(2);

@@ -351,6 +351,71 @@ class ResultProofsTest {
         }
     }
 
+    /** Decides its input in the second round of a phase, if all have sent that in the first. */
+    static final class Unanimous extends DecidingProcess<Integer, Integer> {
+        final boolean drifts;
+        int x;
+        boolean isSure;
+
+        /** @param drifts whether a process forgets its input if it has not decided in the first phase */
+        Unanimous(boolean drifts) {
+            this.drifts = drifts;
+        }
+
+        @Override
+        protected void init(Integer input) {
+            x = input > 0 ? 1 : 0;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Compare(), new Conclude());
+        }
+
+        final class Compare extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                isSure = phase() == 0 && in.countOf(x) == n();
+                if (drifts && phase() > 0 && !decided()) {
+                    x = 0;
+                }
+            }
+        }
+
+        final class Conclude extends Buyer.Greeting {
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (isSure && x > 0) {
+                    decide(x);
+                }
+            }
+        }
+    }
+
+    /** Decides at the start, if its input is positive. */
+    static final class Prompt extends Listener {
+        int x;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+            done = input > 0;
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return done ? Optional.of(1) : Optional.empty();
+        }
+
+        @Override
+        void heard(Mailbox<Integer> in) {}
+    }
+
     /** Puts out its input. */
     static final class Echo extends Listener {
         int x;
@@ -569,6 +634,57 @@ class ResultProofsTest {
             String what, Protocol<?> protocol) {
         assertKept(protocol);
         assertThat(protocol.telling().harm()).map(Telling.Harm::claim).contains(CLAIM);
+    }
+
+    private static PairClaim<Unanimous> ofNewDecisions(Condition<Unanimous> claim) {
+        return (before, after) -> after.forAll(p -> before.at(p).decided() || !p.decided() || claim.holds(p));
+    }
+
+    static Stream<Arguments> inductive() {
+        Supplier<Unanimous> steady = () -> new Unanimous(false);
+        return Stream.of(
+                arguments("a new decision", inStep(steady, ofNewDecisions(p -> p.decision() > 0))),
+                arguments("a new decision beside a field", inStep(steady, ofNewDecisions(p -> p.decision() == p.x))),
+                arguments("an invariant", ofAll(steady, p -> !p.decided() || p.decision() == p.x)),
+                arguments("an invariant of one round", told(steady, spec -> {
+                    spec.invariant(CLAIM, g -> g.forAll(p -> !p.decided() || p.decision() == p.x))
+                            .after(Unanimous.Conclude.class);
+                })));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("inductive")
+    void what_no_invariant_says_of_an_old_decision_is_shown_by_induction(String what, Protocol<?> protocol) {
+        assertKept(protocol);
+        assertThat(isProved(protocol, sequent -> !sequent.name().startsWith("telling keeps")))
+                .isFalse();
+    }
+
+    @Test
+    void that_induction_covers_the_initial_state() {
+        assertBroken(ofAll(Prompt::new, p -> p.output().isEmpty() || p.x > 0));
+    }
+
+    @Test
+    void and_the_rounds_after_the_last_decision() {
+        Supplier<Unanimous> drifting = () -> new Unanimous(true);
+
+        for (Protocol<Unanimous> protocol : List.of(
+                ofAll(drifting, p -> !p.decided() || p.decision() == p.x),
+                inStep(drifting, ofNewDecisions(p -> p.decision() == p.x)))) {
+            assertThat(runsAgainst(protocol)).anyMatch(Optional::isPresent);
+            assertThat(isProved(protocol, any -> true)).isFalse();
+        }
+    }
+
+    @Test
+    void a_step_is_not_proved_just_because_telling_alone_keeps_it() {
+        assertBroken(inStep(
+                Committer::new,
+                (before, after) -> before.forAll(p -> p.hasGivenUp == after.at(p).hasGivenUp
+                        || p.decided()
+                        || !after.at(p).decided()
+                        || p.synced.size() == 2)));
     }
 
     @Test
