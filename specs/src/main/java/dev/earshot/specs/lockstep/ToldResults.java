@@ -106,7 +106,10 @@ public final class ToldResults<P extends RoundProcess<?, ?>> {
 
     /** Whether the claim is one of {@link Consensus} that holds of told results wherever it holds of computed ones. */
     public static boolean isUnaffected(Claim<?> claim) {
-        return UNAFFECTED.contains(code(claim).getClass());
+        // in a step, validity would read the author's term in a state in which processes have been told
+        return claim.kind() == Claim.Kind.STEP
+                ? Consensus.irrevocability().getClass().isInstance(code(claim))
+                : UNAFFECTED.contains(code(claim).getClass());
     }
 
     /** The function that the author has stated. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.earshot.specs.Condition;
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -544,6 +545,9 @@ class ResultProofsTest {
                         inStep(
                                 TwoPaths::new,
                                 (before, after) -> after.forAll(p -> p.output().isEmpty() || p.done))),
+                arguments(
+                        "validity in a step",
+                        inStep(Speaker::new, Consensus.validity(p -> p.output().isPresent() ? 0 : 1))),
                 arguments("a method reference", told(Speaker::new, spec -> {
                     spec.invariant(CLAIM, g -> g.count(p -> p.output().isPresent()) <= g.distinct(Speaker::output));
                 })),
