@@ -16,6 +16,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.specs.lockstep.Telling;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -97,6 +98,7 @@ public final class StallDiagnosis {
                                     + " more phases in which "
                                     + Outage.names(live) + " can hear all live processes would give no result either"
                                     + (live.size() < record.n() ? "; verify says how many crashes it tolerates" : ""));
+            notTold(protocol.telling(), record).ifPresent(lines::add);
             return lines;
         }
         List<String> causes = Stream.of(
@@ -112,6 +114,18 @@ public final class StallDiagnosis {
                     + " see whether verify warns of an enough() that closes too early");
         }
         return lines;
+    }
+
+    /** The author has not chosen this, and may expect a process that lags to learn the result. */
+    private static Optional<String> notTold(Telling<?> telling, RunRecord record) {
+        boolean couldBeTold = telling.isPossible()
+                && !telling.isStated()
+                && !record.processes().stream().allMatch(StallDiagnosis::lacksResult);
+        return couldBeTold
+                ? telling.harm()
+                        .map(harm ->
+                                "no result is told, since that would break \"" + harm.claim() + "\" (docs/results.md)")
+                : Optional.empty();
     }
 
     private static Optional<String> leftBehind(Setting setting, RunRecord record, SortedMap<Integer, PidSet> byRound) {
