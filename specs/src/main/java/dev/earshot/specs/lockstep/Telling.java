@@ -2,6 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.IntTerm;
+import dev.earshot.specs.PairClaim;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundPredicate.HeardOfForm;
 import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
@@ -174,6 +175,18 @@ public final class Telling<P extends RoundProcess<?, ?>> {
                 .min()
                 .orElse(protocol.isAltered() ? process.n() : 0);
         return Math.max(0, Math.min(liars, process.n())) + 1;
+    }
+
+    /**
+     * For each bound on the liars, the step claim that no round changes it. {@link #witnesses} is only right then, since a
+     * process that lags reads the bound in its own state.
+     */
+    public List<PairClaim<P>> constantLiarBounds() {
+        return liarBounds.stream().map(Telling::isConstant).toList();
+    }
+
+    private static <P extends RoundProcess<?, ?>> PairClaim<P> isConstant(IntTerm<P> bound) {
+        return (before, after) -> before.forAll(p -> bound.of(p) == bound.of(after.at(p)));
     }
 
     /** The names of the claims that the author makes of computed results only. */

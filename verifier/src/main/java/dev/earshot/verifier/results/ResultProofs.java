@@ -73,6 +73,19 @@ public final class ResultProofs {
         return !obligations(claim).isEmpty();
     }
 
+    /** Whether no round changes a bound on the liars. Otherwise a process that lags may believe too few tellers. */
+    public boolean areLiarBoundsConstant() {
+        return output.constantLiarBounds()
+                .filter(all -> all.stream().allMatch(this::holdsInEachStep))
+                .isPresent();
+    }
+
+    private boolean holdsInEachStep(GuidedClaim step) {
+        return step.at().stream()
+                .allMatch(at -> at.formula().equals(Literal.TRUE)
+                        || corollaries.holdsAcross(at.round(), List.of(), new Labelled(step.name(), at.formula())));
+    }
+
     /** Whether a proved claim is proved of told results too. */
     public boolean holdsIfTold(String claim) {
         List<Obligation> open = obligations(claim).stream()

@@ -29,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * @param bypassed the names of the fields that both {@code output()} and a claim read, if results can be told
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
+ * @param constantLiarBounds the step claims that no round changes a bound on the liars; absent if they cannot be read
  * @hidden
  */
 @Internal
@@ -41,7 +42,8 @@ public record OutputReading(
         List<GuidedClaim> redirected,
         List<String> bypassed,
         Optional<GuidedClaim> agreement,
-        Optional<GuidedClaim> irrevocability) {
+        Optional<GuidedClaim> irrevocability,
+        Optional<List<GuidedClaim>> constantLiarBounds) {
     /** The process whose output is the result of p: p itself, or the one that has told it. */
     public static final Function SOURCE = Function.of("result-source", List.of(Sort.PID), Sort.PID, Role.STATE);
 
@@ -80,6 +82,8 @@ public record OutputReading(
                 redirected.stream().map(claim -> claim.map(change)).toList(),
                 bypassed,
                 agreement.map(claim -> claim.map(change)),
-                irrevocability.map(claim -> claim.map(change)));
+                irrevocability.map(claim -> claim.map(change)),
+                constantLiarBounds.map(
+                        all -> all.stream().map(claim -> claim.map(change)).toList()));
     }
 }

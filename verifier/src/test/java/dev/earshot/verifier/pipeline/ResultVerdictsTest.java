@@ -541,6 +541,56 @@ class ResultVerdictsTest {
         assertThat(advised.telling().isOn()).isTrue();
     }
 
+    private static void assumeLateLiar(Spec<ToyWitnessVote> spec) {
+        spec.assume(ValueFaults.onlyFirstLie(p -> p.phase() < 3 ? 0 : 1));
+    }
+
+    @Test
+    void no_claim_on_results_is_proved_if_the_bound_on_the_liars_can_change() {
+        Report report = verify(ToyWitnessVote.assuming(ResultVerdictsTest::assumeLateLiar));
+
+        assertThat(open(report))
+                .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).hint())
+                        .isEqualTo("assume a bound that no round changes, or state spec.forbidTelling()"))
+                .extracting(ClaimReport::name)
+                .containsExactly("nobody decides false", "agreement", "irrevocability");
+    }
+
+    @Test
+    void they_are_if_only_init_sets_the_bound_or_nobody_is_told() {
+        Report constant =
+                verify(ToyWitnessVote.assuming(spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0))));
+        Report untold = verify(ToyWitnessVote.assuming(spec -> {
+            assumeLateLiar(spec);
+            spec.forbidTelling();
+        }));
+
+        assertThat(open(constant)).isEmpty();
+        assertThat(open(untold)).isEmpty();
+    }
+
+    @Test
+    void a_proof_of_told_results_names_the_agreement_that_is_not_selected() {
+        Report report = ToyBudget.verifier().verify(ToyWitnessVote.assuming(spec -> {}), Set.of("irrevocability"));
+
+        assertThat(notes(report))
+                .contains(
+                        "\"nobody decides false\" is proved of told results only given \"agreement\", which this report"
+                                + " does not prove");
+    }
+
+    @Test
+    void a_note_says_that_inferred_invariants_are_about_computed_results() {
+        Protocol<ToyWitnessVote> protocol = Protocol.of(ToyWitnessVote::new, spec -> spec.allowTelling());
+
+        Report report = ToyBudget.verifier().inferring(true).verify(protocol);
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.notes())
+                .anyMatch(note ->
+                        note.matches("the inferred invariants .* add spec.allowTelling\\(\".+\"\\) after them"));
+    }
+
     @Test
     void allowing_it_among_changing_liars_gets_a_note() {
         Report report = verify(ToyWitnessVote.assuming(spec -> {

@@ -1,0 +1,226 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.lockstep.Telling;
+import dev.earshot.specs.lockstep.ToldResults;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.proof.ObligationContext;
+import dev.earshot.verifier.results.OutputComparisons;
+import dev.earshot.verifier.results.ResultProofs;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.OutputReading;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The notes beside the verdicts on results: what a proof of told results rests on or leaves out, why results are not
+ * told, and when first outputs can differ although a claim compares outputs.
+ */
+@NullMarked
+final class ResultNotes {
+    private final ObligationContext<?> context;
+    private final Optional<OutputReading> output;
+    private final Optional<ResultProofs> proofs;
+    private final ProvisionalVerdicts lockstep;
+    private final Set<String> proved;
+    private final Telling<?> telling;
+
+    /** @param proved the names of the claims that are proved of the lock-step runs */
+    ResultNotes(
+            ObligationContext<?> context,
+            Optional<OutputReading> output,
+            Optional<ResultProofs> proofs,
+            ProvisionalVerdicts lockstep,
+            Set<String> proved) {
+        this.context = context;
+        this.output = output;
+        this.proofs = proofs;
+        this.lockstep = lockstep;
+        this.proved = proved;
+        this.telling = context.protocol.telling();
+    }
+
+    /**
+     * The notes where results are told.
+     *
+     * @param required the claims that must hold of told results
+     * @param held the names of those that do
+     * @param restated the names of those among them that read a result
+     */
+    ReportNotes ofToldResults(List<? extends Claim<?>> required, List<String> held, List<String> restated) {
+        return ReportNotes.of(note(telling.excepted(), "is claimed", "are claimed").stream()
+                        .map(it -> it + " only of results that processes compute themselves, and not of told ones")
+                        .toList())
+                .and(bypassNote().stream().toList())
+                .and(singleResultNote(required, restated))
+                .and(lagNote(required, held, Claim.Kind.PROPERTY))
+                .andSelfChecks(inferredNote())
+                .andSelfChecks(lagNote(required, held, Claim.Kind.INVARIANT))
+                .andSelfChecks(note(restated, "is proved", "are proved").stream()
+                        .map(it -> it + " of told results too")
+                        .toList());
+    }
+
+    /** The notes where the specification rules telling out. */
+    ReportNotes ofComputedResults() {
+        Optional<String> note = context.protocol.spec().agreesOnOutput() ? liarsNote() : consensusNote();
+        return ReportNotes.of(note.stream().toList());
+    }
+
+    String harmNote(List<String> unproved) {
+        Telling.Harm harm = telling.harm().orElseThrow();
+        return "a process that lags is not told the result, since that would break \"" + harm.claim() + "\": "
+                + harm.example() + ". Add spec.forbidTelling() to confirm that. If only computed results are meant, add"
+                + " spec.allowTelling(" + quoted(unproved.isEmpty() ? List.of(harm.claim()) : unproved) + ")";
+    }
+
+    /** A claim about the fields behind {@code output()} is easily taken for one about results. */
+    private Optional<String> bypassNote() {
+        return output.map(OutputReading::bypassed)
+                .filter(fields -> !fields.isEmpty())
+                .map(fields -> "a told result bypasses the fields that output() reads, so the claims about "
+                        + String.join(", ", fields) + " say nothing of it; if they must cover every result, "
+                        + forbidding());
+    }
+
+    /** The model has all processes in the same round, and an engine also tells one that is behind. */
+    private List<String> lagNote(List<? extends Claim<?>> claims, List<String> held, Claim.Kind kind) {
+        List<String> resting = names(
+                claims,
+                claim -> claim.kind() == kind
+                        && held.contains(claim.name())
+                        && !ToldResults.isUnaffected(claim)
+                        && proofs.orElseThrow().restsOnTellersRound(claim.name()));
+        return note(resting, "is proved", "are proved").stream()
+                .map(it -> it + " of a told process as it is in the teller's round; one that is told while it lags has"
+                        + " the fields of an earlier round, so if those matter, " + forbidding())
+                .toList();
+    }
+
+    /** The proofs have one teller, which stands for all only if a run has a single result. */
+    private List<String> singleResultNote(List<? extends Claim<?>> claims, List<String> restated) {
+        List<String> missing = names(
+                context.protocol.spec().claims(), claim -> justifiesTelling(claim) && !proved.contains(claim.name()));
+        List<String> resting =
+                names(claims, claim -> restated.contains(claim.name()) && !ToldResults.isUnaffected(claim));
+        return note(resting, "is proved", "are proved").stream()
+                .filter(any -> !missing.isEmpty())
+                .map(it -> it + " of told results only given " + quoted(missing) + ", which this report does not prove")
+                .toList();
+    }
+
+    /** An inferred invariant only serves the proof. Once it is pasted it is a claim, and may switch telling off. */
+    private List<String> inferredNote() {
+        Set<Function> ofOutput = output.map(OutputReading::functions).orElse(Set.of());
+        List<String> inferred = context.lemmas.claims().stream()
+                .filter(lemma -> lemma.at().stream()
+                        .anyMatch(at -> !Collections.disjoint(Rewriting.functions(at.formula()), ofOutput)))
+                .map(GuidedClaim::name)
+                .toList();
+        return inferred.isEmpty()
+                ? List.of()
+                : List.of("the inferred invariants are proved only of results that processes compute themselves; to"
+                        + " keep that meaning if you paste them, add spec.allowTelling(" + quoted(inferred)
+                        + ") after them");
+    }
+
+    /** The class may tell although the verified specification does not. */
+    String forbidding() {
+        return "state spec.forbidTelling()"
+                + (telling.isOn()
+                        ? ""
+                        : " in the specification of " + context.protocol.name()
+                                + " itself, since that decides what its engines do");
+    }
+
+    /** With some claims selected, agreement may be proved without irrevocability. */
+    Optional<String> unverifiedNote() {
+        List<? extends Claim<?>> stated = context.protocol.spec().claims().stream()
+                .filter(ResultNotes::justifiesTelling)
+                .toList();
+        Optional<String> agreement = stated.stream()
+                .filter(claim -> claim.kind() != Claim.Kind.STEP && proved.contains(claim.name()))
+                .map(Claim::name)
+                .findFirst();
+        List<String> steps = stated.stream()
+                .filter(claim -> claim.kind() == Claim.Kind.STEP)
+                .map(Claim::name)
+                .toList();
+        return agreement
+                .filter(any -> context.protocol.spec().agreesOnOutput()
+                        && steps.stream().noneMatch(this::isVerified))
+                .map(name -> revocable(name) + "verify \"" + steps.get(0) + "\" as well");
+    }
+
+    private boolean isVerified(String claim) {
+        return lockstep.claims().stream().anyMatch(it -> it.name().equals(claim));
+    }
+
+    private static String revocable(String claim) {
+        return "\"" + claim
+                + "\" compares the outputs of one round, so results can still differ if an output changes; ";
+    }
+
+    private Optional<String> liarsNote() {
+        return telling.isStated() && !telling.isForbidden()
+                ? Optional.of("no result is told in spite of allowTelling(), since the assumptions let the liars change"
+                        + " between rounds; assume ValueFaults.onlyFirstLie(f) in all rounds if they stay the same")
+                : Optional.empty();
+    }
+
+    /** The note on claims that compare outputs, unless they are those of {@link Consensus}. */
+    private Optional<String> consensusNote() {
+        Optional<String> comparing = output.stream()
+                .flatMap(it -> OutputComparisons.of(it).stream())
+                .filter(proved::contains)
+                .findFirst()
+                .or(this::implyingAgreement);
+        if (comparing.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!proofs.orElseThrow().claimsIrrevocability(this::isVerified)) {
+            return Optional.of(revocable(comparing.get()) + "claim Consensus.irrevocability() as well");
+        }
+        return !telling.isStated() && telling.areLiarsBounded() && proofs.get().claimsAgreement(proved::contains)
+                ? Optional.of("the claims imply agreement and irrevocability, but do not use Consensus, so a process"
+                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
+                        + " spec.forbidTelling() to confirm that")
+                : Optional.empty();
+    }
+
+    /** A claim may compare outputs by way of something else, as "every output is the coordinator's value" does. */
+    private Optional<String> implyingAgreement() {
+        return proofs.flatMap(it -> it.claimsOnOutputs().stream()
+                .filter(claim -> proved.contains(claim) && it.claimsAgreement(claim::equals))
+                .findFirst());
+    }
+
+    private static Optional<String> note(List<String> claims, String ofOne, String ofSeveral) {
+        return claims.isEmpty()
+                ? Optional.empty()
+                : Optional.of(quoted(claims) + " " + (claims.size() == 1 ? ofOne : ofSeveral));
+    }
+
+    private static String quoted(List<String> claims) {
+        return claims.stream().map(claim -> "\"" + claim + "\"").collect(Collectors.joining(", "));
+    }
+
+    /** All results are one output, so these two claims hold of told results if they hold of computed ones. */
+    static boolean justifiesTelling(Claim<?> claim) {
+        Object code = ToldResults.code(claim);
+        return Consensus.agreement().getClass().isInstance(code)
+                || Consensus.irrevocability().getClass().isInstance(code);
+    }
+
+    static List<String> names(List<? extends Claim<?>> claims, Predicate<Claim<?>> wanted) {
+        return claims.stream().filter(wanted).map(Claim::name).toList();
+    }
+}
