@@ -47,6 +47,22 @@ class FarBoundsTest {
     }
 
     @Test
+    void a_later_formula_may_have_a_number_beside_a_sentinel() {
+        Term unset = Terms.eq(BALLOT, Terms.integer(Integer.MIN_VALUE));
+        List<Term> given = List.of(Terms.forAll(P, unset));
+        Term beside = Terms.integer(Integer.MIN_VALUE + 1);
+
+        try (IncrementalModelFinder finder = IncrementalModelFinder.of(prover, 2, raisedIf(unset))) {
+            IncrementalModelFinder.Answer below = finder.refute(given, Terms.forAll(P, Terms.lt(BALLOT, beside)));
+            IncrementalModelFinder.Answer above = finder.refute(given, Terms.forAll(P, Terms.le(beside, BALLOT)));
+
+            assertThat(below.structure()).isEmpty();
+            assertThat(below.isGivenUp()).isFalse();
+            assertThat(above.structure()).isPresent();
+        }
+    }
+
+    @Test
     void a_sentinel_is_no_bound() {
         Sequent sentinel = raisedIf(Terms.eq(BALLOT, LARGEST));
 

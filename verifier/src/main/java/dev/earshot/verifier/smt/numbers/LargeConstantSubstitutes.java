@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -129,6 +128,7 @@ public final class LargeConstantSubstitutes {
         return new Sequent(sequent.name(), hypotheses, nearer(sequent.goal()));
     }
 
+    /** The formula need not be one of the sequent: an inferred lemma may have a number beside a sentinel. */
     public Labelled nearer(Labelled labelled) {
         return new Labelled(labelled.label(), Rewriting.rewrite(labelled.formula(), this::nearer));
     }
@@ -138,12 +138,15 @@ public final class LargeConstantSubstitutes {
             return part;
         }
         BigInteger number = BigInteger.valueOf(literal.value()).abs();
+        BigInteger reach = number.add(BigInteger.valueOf(SIDE));
         Map.Entry<Long, BigInteger> side = null;
         for (Map.Entry<Long, BigInteger> entry : first.entrySet()) {
-            side = entry.getValue().compareTo(number) <= 0 ? entry : side;
+            side = entry.getValue().compareTo(reach) <= 0 ? entry : side;
         }
-        long stands = Objects.requireNonNull(side).getKey()
-                + number.subtract(side.getValue()).longValueExact();
+        if (side == null) {
+            return part;
+        }
+        long stands = side.getKey() + number.subtract(side.getValue()).longValueExact();
         return Literal.of(literal.value() < 0 ? -stands : stands);
     }
 
