@@ -23,6 +23,9 @@ record Answer(Outcome outcome, int claims, List<String> refuted, List<String> op
     /** The claims that can fail a command although the author has not stated them. */
     private static final Set<String> IMPLICIT_KINDS = Set.of("definedness", "assumption");
 
+    /** An exception in inference leaves the claims open, and only a note with these words shows it. */
+    private static final String FAULT = "please report it";
+
     /** How a verification has ended. */
     enum Outcome {
         PROVED,
@@ -59,6 +62,11 @@ record Answer(Outcome outcome, int claims, List<String> refuted, List<String> op
     /** Reads the JSON report on one protocol. */
     static Answer of(JsonNode json) {
         JsonNode report = json.at("/reports/0");
+        for (JsonNode note : report.path("notes")) {
+            if (note.asText().contains(FAULT)) {
+                return withoutReport(Outcome.CRASHED);
+            }
+        }
         List<String> refuted = new ArrayList<>();
         List<String> open = new ArrayList<>();
         for (JsonNode claim : report.path("account")) {

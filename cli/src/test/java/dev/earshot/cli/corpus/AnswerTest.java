@@ -30,6 +30,17 @@ class AnswerTest {
     }
 
     @Test
+    void an_exception_in_inference_is_a_crash() throws IOException {
+        String report = """
+                {"exit": 2, "reports": [{
+                  "account": [{"name": "agreement", "status": "undecided"}],
+                  "notes": ["the search for invariants failed; please report it with the algorithm: an exception"]}]}
+                """;
+
+        assertThat(Answer.of(new ObjectMapper().readTree(report))).hasToString("crashed");
+    }
+
+    @Test
     void a_cell_that_is_no_answer_is_refused() {
         assertThatThrownBy(() -> Answer.parse("open validity"))
                 .hasMessage("'open validity' is no answer; one is: refuted, 4 claims, false \"agreement\", open"
