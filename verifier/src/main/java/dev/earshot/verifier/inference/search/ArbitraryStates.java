@@ -1,6 +1,10 @@
 package dev.earshot.verifier.inference.search;
 
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
@@ -11,7 +15,9 @@ import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 /**
  * Random states without regard to the code. A clause that excludes none of them is most likely true of every state, and
@@ -32,13 +38,32 @@ final class ArbitraryStates {
         List<Function> functions = new ArrayList<>(List.of(Vocabulary.ALIVE));
         system.functions().forEach(field -> functions.addAll(List.of(field, Tense.INITIAL.of(field))));
         List<LiteralValuation> views = new ArrayList<>();
+        long period = period(grammar);
         for (int i = 0; i < STATES; i++) {
-            Structure.Builder state = sample.toBuilder().set(Vocabulary.PHASE, new Value.Int(i % PHASES));
+            long phase = i % PHASES + period * (i / PHASES % PHASES);
+            Structure.Builder state = sample.toBuilder().set(Vocabulary.PHASE, new Value.Int(phase));
             sample.sorts().forEach(sort -> state.values(sort, VALUES));
             functions.forEach(it -> state.computed(it, any -> drawn(it.result(), sample.n(), random)));
             views.addAll(grammar.views(state.build()));
         }
         return views;
+    }
+
+    /**
+     * The largest small constant by which a literal divides the phase, or 0. In the first phases {@code phase / 3} is always 0,
+     * so those do not tell {@code ts <= phase / 3} from a weaker bound.
+     */
+    private static long period(ClauseGrammar grammar) {
+        LongStream.Builder divisors = LongStream.builder();
+        grammar.literals.forEach(literal -> Rewriting.visit(literal.term(), part -> {
+            if (part instanceof Apply quotient
+                    && quotient.is(Operator.DIV)
+                    && quotient.argument(1) instanceof Literal divisor
+                    && Rewriting.functions(part).equals(Set.of(Vocabulary.PHASE))) {
+                divisors.add(divisor.value());
+            }
+        }));
+        return divisors.build().filter(it -> it > 0 && it <= FAR).max().orElse(0);
     }
 
     private static Value drawn(Sort sort, int n, SplittableRandom random) {
