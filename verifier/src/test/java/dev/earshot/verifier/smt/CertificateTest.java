@@ -39,9 +39,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("medium")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(Z3OptionsReset.class)
 class CertificateTest {
     private static final Prover PROVER = new Prover(Settings.USUAL);
     private static final Map<Operator, String> OPERATORS = Map.of(

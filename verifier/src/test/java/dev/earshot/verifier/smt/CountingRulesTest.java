@@ -40,10 +40,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Counts over positions and double counting: each claim is proved and derived, and fails if it is off by one. */
+@ExtendWith(Z3OptionsReset.class)
 class CountingRulesTest {
     private static final Var P = Var.fresh("p", Sort.PID);
     private static final Var Q = Var.fresh("q", Sort.PID);

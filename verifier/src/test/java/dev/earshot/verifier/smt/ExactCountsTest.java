@@ -38,8 +38,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Arguments about the counts of one mailbox are proved for all n, derived by the kernel, and sharp. */
+@ExtendWith(Z3OptionsReset.class)
 class ExactCountsTest {
     private static final Var P = Var.fresh("p", Sort.PID);
     private static final Var Q = Var.fresh("q", Sort.PID);

@@ -40,10 +40,12 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Instances that models choose prove the usual arguments, prove nothing false, and are derived by the kernel. */
+@ExtendWith(Z3OptionsReset.class)
 class InstanceSolverTest {
     private static final long UNITS = 60_000;
 

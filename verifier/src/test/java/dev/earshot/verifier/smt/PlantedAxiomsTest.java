@@ -61,8 +61,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The kernel derives every kind of clause, and none with a planted fault. No cross-check takes part. */
+@ExtendWith(Z3OptionsReset.class)
 class PlantedAxiomsTest {
     private static final Var P = Var.fresh("p", Sort.PID);
     private static final Var Q = Var.fresh("q", Sort.PID);

@@ -23,9 +23,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@ExtendWith(Z3OptionsReset.class)
 class SoundnessTest {
     private static final Settings LITTLE = new Settings(
             List.of(
