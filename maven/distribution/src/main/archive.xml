@@ -32,6 +32,8 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>benchmarks/README.md</include>
+        <include>corpus/README.md</include>
+        <include>corpus/answers.tsv</include>
         <include>docs/**</include>
         <!-- the sources that the pages link to -->
         <include>benchmarks/healing.sh</include>
