@@ -147,6 +147,17 @@ class StagesTest {
     }
 
     @Test
+    void a_run_that_is_over_its_time_selects_fewer_heavy_tests_and_says_so() throws Exception {
+        // the shell counts on from this value
+        environment.put("SECONDS", "3000");
+
+        Ran ran = ci("heavy");
+
+        assertThat(ran.calls()).containsExactly(PACKAGE, "heavy --minutes 1 --limit 15");
+        assertThat(ran.printed()).contains("the run is over its 45 minutes");
+    }
+
+    @Test
     void passes_at_other_commits_are_carried_over_on_request_and_named() throws Exception {
         ci();
         failingAt(HEAVY);
