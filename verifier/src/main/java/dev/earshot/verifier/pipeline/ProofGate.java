@@ -114,7 +114,8 @@ final class ProofGate {
                 claim.name(), claim.kind(), claim.where(), verdict, claim.scope(), obligations, claim.diagnosis());
     }
 
-    private static boolean saysProved(Verdict verdict) {
+    /** Whether the verdict calls its claim proved, if only given others. */
+    static boolean saysProved(Verdict verdict) {
         return verdict instanceof Verdict.Proved || (verdict instanceof Verdict.Given given && !given.broken());
     }
 }

@@ -209,7 +209,7 @@ final class ResultNotes {
                 : Optional.of(quoted(claims) + " " + (claims.size() == 1 ? ofOne : ofSeveral));
     }
 
-    private static String quoted(List<String> claims) {
+    static String quoted(List<String> claims) {
         return claims.stream().map(claim -> "\"" + claim + "\"").collect(Collectors.joining(", "));
     }
 

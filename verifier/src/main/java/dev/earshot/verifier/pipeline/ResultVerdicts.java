@@ -18,6 +18,7 @@ import dev.earshot.verifier.transition.OutputReading;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
  * one that it is {@linkplain Telling told}.
  *
  * <p>Where results are told, a claim stays proved only if it is proved of told results too, or the author has excepted
- * it.
+ * it. The same goes for a claim that is proved given others.
  */
 @NullMarked
 final class ResultVerdicts {
@@ -38,6 +39,10 @@ final class ResultVerdicts {
     private final ProvisionalVerdicts lockstep;
     private final Telling<?> telling;
     private final Set<String> proved;
+
+    /** The proved claims, and those that are proved given the open invariants. All of the latter are given the same. */
+    private final Set<String> provedOrGiven;
+
     private final Optional<ResultProofs> proofs;
     private final ResultNotes notes;
 
@@ -45,12 +50,18 @@ final class ResultVerdicts {
         this.context = context;
         this.lockstep = lockstep;
         this.telling = context.protocol.telling();
-        this.proved = lockstep.claims().stream()
-                .filter(claim -> claim.verdict() instanceof Verdict.Proved)
+        this.proved = claimsWith(lockstep, Verdict.Proved.class::isInstance);
+        this.provedOrGiven = claimsWith(lockstep, ProofGate::saysProved);
+        this.proofs =
+                output.map(it -> new ResultProofs(context.system, it, provedOrGiven::contains, new StoredSolver()));
+        this.notes = new ResultNotes(context, output, proofs, lockstep, proved);
+    }
+
+    private static Set<String> claimsWith(ProvisionalVerdicts verdicts, Predicate<Verdict> wanted) {
+        return verdicts.claims().stream()
+                .filter(claim -> wanted.test(claim.verdict()))
                 .map(ClaimReport::name)
                 .collect(Collectors.toSet());
-        this.proofs = output.map(it -> new ResultProofs(context.system, it, proved::contains, new StoredSolver()));
-        this.notes = new ResultNotes(context, output, proofs, lockstep, proved);
     }
 
     /**
@@ -61,11 +72,15 @@ final class ResultVerdicts {
     static ProvisionalVerdicts of(
             ObligationContext<?> context, Optional<OutputReading> output, ProvisionalVerdicts lockstep) {
         ResultVerdicts verdicts = new ResultVerdicts(context, output, lockstep);
-        if (verdicts.proved.isEmpty() || context.scheduler.isCancelled()) {
+        if (verdicts.provedOrGiven.isEmpty() || context.scheduler.isCancelled()) {
             return lockstep;
         }
         ProvisionalVerdicts derived =
                 verdicts.telling.mightHappen() ? verdicts.ofToldResults() : verdicts.ofComputedResults();
+        if (verdicts.proved.isEmpty()) {
+            // the notes qualify proofs, and there is none
+            return lockstep.with(derived.claims(), ReportNotes.NONE);
+        }
         return derived.with(
                 derived.claims(),
                 ReportNotes.of(verdicts.notes.unverifiedNote().stream().toList()));
@@ -76,7 +91,7 @@ final class ResultVerdicts {
             return ofForgedResults();
         }
         List<? extends Claim<?>> required = telling.claims().stream()
-                .filter(claim -> proved.contains(claim.name()) && !ResultNotes.justifiesTelling(claim))
+                .filter(claim -> provedOrGiven.contains(claim.name()) && !ResultNotes.justifiesTelling(claim))
                 .toList();
         List<String> unproved = names(required, claim -> !holdsIfTold(claim));
         // of a DecidingProcess the probe finds no harm that a proof excludes, so it is only asked if one is missing
@@ -86,7 +101,7 @@ final class ResultVerdicts {
                     ? lockstep.with(lockstep.claims(), ReportNotes.of(List.of(notes.harmNote(unproved))))
                     : ofComputedResults();
         }
-        List<String> held = names(required, claim -> !unproved.contains(claim.name()));
+        List<String> held = names(required, claim -> proved.contains(claim.name()) && !unproved.contains(claim.name()));
         List<String> restated = held.stream().filter(this::readsResults).toList();
         List<ClaimReport> claims = lockstep.claims().stream()
                 .map(claim -> unproved.contains(claim.name()) ? withheld(claim) : claim)
@@ -110,7 +125,7 @@ final class ResultVerdicts {
     /** Nothing is known of a forged result, not even that it agrees with the others. */
     private ProvisionalVerdicts ofForgedResults() {
         List<String> unproved =
-                names(telling.claims(), claim -> proved.contains(claim.name()) && readsResults(claim.name()));
+                names(telling.claims(), claim -> provedOrGiven.contains(claim.name()) && readsResults(claim.name()));
         String why = ": the bound on the liars is not proved to be constant, so a process that lags may be told a lie";
         String hint = "assume a bound that no round changes, or " + notes.forbidding();
         List<ClaimReport> claims = lockstep.claims().stream()
@@ -139,8 +154,11 @@ final class ResultVerdicts {
     }
 
     private static ClaimReport withheld(ClaimReport claim, String detail, String hint) {
+        String premise =
+                claim.verdict() instanceof Verdict.Given given ? "given " + ResultNotes.quoted(given.claims()) + ", " : "";
         Verdict unknown = new Verdict.Unknown(
-                "it is proved of the results that processes compute, but not of one that a process is told by another"
+                premise
+                        + "it is proved of the results that processes compute, but not of one that a process is told by another"
                         + detail,
                 Optional.empty(),
                 "",

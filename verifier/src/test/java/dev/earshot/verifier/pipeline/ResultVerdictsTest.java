@@ -208,6 +208,14 @@ class ResultVerdictsTest {
         return report.claims().stream().filter(it -> !it.verdict().isGood()).toList();
     }
 
+    private static Verdict verdict(Report report, String claim) {
+        return report.claims().stream()
+                .filter(it -> it.name().equals(claim))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
+    }
+
     /** @param example the run that the verdict describes, as a pattern */
     private static void assertWithheld(Report report, String example) {
         assertThat(open(report)).singleElement().satisfies(claim -> {
@@ -409,10 +417,13 @@ class ResultVerdictsTest {
     /** Decides 1 if its limit allows that. Its own claims do not mind telling. */
     static final class Shopper extends DecidingProcess<Integer, Integer> {
         int limit;
+        int firstLimit;
+        boolean differs;
 
         @Override
         protected void init(Integer input) {
             limit = input;
+            firstLimit = input;
         }
 
         @Override
@@ -426,6 +437,7 @@ class ResultVerdictsTest {
 
             @Override
             public void update(Mailbox<Integer> in) {
+                differs = limit != firstLimit;
                 if (limit >= 1) {
                     decide(1);
                 }
@@ -471,6 +483,27 @@ class ResultVerdictsTest {
             assertThat(((Verdict.Unknown) claim.verdict()).hint())
                     .startsWith("state spec.forbidTelling() in the specification of Shopper itself");
         });
+    }
+
+    @Test
+    void a_claim_that_is_proved_given_another_must_hold_of_told_results_too() {
+        Protocol<Shopper> shipped = Protocol.of(Shopper::new);
+        Report report = verify(shipped.withOwnClaims(spec -> {
+            spec.include(shipped.spec(), name -> true);
+            claimLimit(spec);
+            // true, since no round changes a limit, but no invariant says that
+            spec.invariant("limits match", g -> g.forAll(p -> !p.differs));
+            spec.allowTelling();
+        }));
+
+        assertThat(verdict(report, "the price is 1"))
+                .isEqualTo(new Verdict.Given(List.of("limits match"), false));
+        assertThat(verdict(report, LIMIT))
+                .isInstanceOfSatisfying(
+                        Verdict.Unknown.class,
+                        unknown -> assertThat(unknown.why())
+                                .startsWith("given \"limits match\", it is proved of the results that"
+                                        + " processes compute, but not of one that a process is told"));
     }
 
     @Test
