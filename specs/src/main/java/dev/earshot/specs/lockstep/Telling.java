@@ -170,23 +170,44 @@ public final class Telling<P extends RoundProcess<?, ?>> {
      * @param process after {@code init}, which may set the field that an assumption reads
      */
     public int witnesses(P process) {
-        int liars = liarBounds.stream()
-                .mapToInt(bound -> bound.of(process))
-                .min()
-                .orElse(protocol.isAltered() ? process.n() : 0);
-        return Math.max(0, Math.min(liars, process.n())) + 1;
+        return Math.max(0, Math.min(liars().of(process), process.n())) + 1;
+    }
+
+    /** How many may lie in a whole run. */
+    private IntTerm<P> liars() {
+        IntTerm<P> withoutBound = protocol.isAltered() ? p -> p.n() : p -> 0;
+        return liarBounds.stream()
+                .reduce((one, other) -> p -> Math.min(one.of(p), other.of(p)))
+                .orElse(withoutBound);
     }
 
     /**
-     * For each bound on the liars, the step claim that no round changes it. {@link #witnesses} is only right then, since a
-     * process that lags reads the bound in its own state.
+     * The step claims without which {@link #witnesses} may all be liars, each under a name that states it. A process that
+     * lags reads a bound in its own state, so no round may change one. An engine that is given the class reads the bounds of
+     * the class's own specification, so those must allow for all who lie under this one.
      */
-    public List<PairClaim<P>> constantLiarBounds() {
-        return liarBounds.stream().map(Telling::isConstant).toList();
+    public Spec<P> witnessConditions() {
+        Spec<P> conditions = new Spec<>(protocol.rounds());
+        if (!protocol.isAltered()) {
+            return conditions;
+        }
+        Optional<Telling<P>> ofClass =
+                shipped.get().map(Protocol::telling).filter(it -> it != this && it.isPossible);
+        Stream.concat(liarBounds.stream(), ofClass.stream().flatMap(it -> it.liarBounds.stream()))
+                .map(Telling::isConstant)
+                .reduce((one, other) -> (before, after) -> one.holds(before, after) && other.holds(before, after))
+                .ifPresent(claim -> conditions.step("the bound on the liars is constant", claim));
+        ofClass.ifPresent(it -> conditions.step(
+                "the specification of the class itself allows for so many liars", isAtMost(liars(), it.liars())));
+        return conditions;
     }
 
     private static <P extends RoundProcess<?, ?>> PairClaim<P> isConstant(IntTerm<P> bound) {
         return (before, after) -> before.forAll(p -> bound.of(p) == bound.of(after.at(p)));
+    }
+
+    private static <P extends RoundProcess<?, ?>> PairClaim<P> isAtMost(IntTerm<P> one, IntTerm<P> other) {
+        return (before, after) -> before.forAll(p -> one.of(p) <= other.of(p));
     }
 
     /** The names of the claims that the author makes of computed results only. */

@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
-import dev.earshot.specs.PairClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
@@ -78,7 +77,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         functions.retainAll(system.functions());
         Optional<List<GuidedClaim>> consensus =
                 protocol.spec().agreesOnOutput() ? Optional.empty() : claims(consensus());
-        Optional<List<GuidedClaim>> liarBounds = claims(constantLiarBounds());
+        Optional<List<GuidedClaim>> witnessConditions = claims(protocol.telling().witnessConditions());
         List<GuidedClaim> claims = withGoals(system.claims(), system.terminations());
         return redirected(claims, functions)
                 .map(redirected -> new OutputReading(
@@ -90,7 +89,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                         bypassed(system, functions),
                         consensus.map(both -> both.get(0)),
                         consensus.map(both -> both.get(1)),
-                        liarBounds));
+                        witnessConditions));
     }
 
     private Optional<Datum> output(Var p, int round) {
@@ -106,14 +105,6 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         Spec<P> spec = new Spec<>(protocol.rounds());
         spec.property("agreement", Consensus.agreement());
         spec.step("irrevocability", Consensus.irrevocability());
-        return spec;
-    }
-
-    private Spec<P> constantLiarBounds() {
-        Spec<P> spec = new Spec<>(protocol.rounds());
-        for (PairClaim<P> claim : protocol.telling().constantLiarBounds()) {
-            spec.step("bound " + (spec.claims().size() + 1) + " on the liars is constant", claim);
-        }
         return spec;
     }
 

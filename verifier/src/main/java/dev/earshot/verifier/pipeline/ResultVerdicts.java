@@ -87,8 +87,9 @@ final class ResultVerdicts {
     }
 
     private ProvisionalVerdicts ofToldResults() {
-        if (mayBeForged()) {
-            return ofForgedResults();
+        Optional<String> forgery = unprovedWitnessCondition();
+        if (forgery.isPresent()) {
+            return ofForgedResults(forgery.get());
         }
         List<? extends Claim<?>> required = telling.claims().stream()
                 .filter(claim -> provedOrGiven.contains(claim.name()) && !ResultNotes.justifiesTelling(claim))
@@ -115,19 +116,21 @@ final class ResultVerdicts {
         return proofs.map(it -> it.readsResults(claim)).orElse(true);
     }
 
-    /** Whether liars may suffice to make a process take a result. */
-    private boolean mayBeForged() {
-        return !telling.constantLiarBounds().isEmpty()
-                && proofs.filter(ResultProofs::areLiarBoundsConstant).isEmpty()
-                && telling.mayHappen();
+    /** The first reason why liars may suffice to make a process take a result. */
+    private Optional<String> unprovedWitnessCondition() {
+        return telling.witnessConditions().claims().stream()
+                .map(Claim::name)
+                .filter(name -> proofs.filter(it -> it.provesWitnessCondition(name)).isEmpty())
+                .findFirst()
+                .filter(any -> telling.mayHappen());
     }
 
     /** Nothing is known of a forged result, not even that it agrees with the others. */
-    private ProvisionalVerdicts ofForgedResults() {
+    private ProvisionalVerdicts ofForgedResults(String condition) {
         List<String> unproved =
                 names(telling.claims(), claim -> provedOrGiven.contains(claim.name()) && readsResults(claim.name()));
-        String why = ": the bound on the liars is not proved to be constant, so a process that lags may be told a lie";
-        String hint = "assume a bound that no round changes, or " + notes.forbidding();
+        String why = ": it is not proved that " + condition + ", so a process that lags may be told a lie";
+        String hint = "assume in the class a bound on the liars that no round changes, or " + notes.forbidding();
         List<ClaimReport> claims = lockstep.claims().stream()
                 .map(claim -> unproved.contains(claim.name()) ? withheld(claim, why, hint) : claim)
                 .toList();

@@ -73,11 +73,9 @@ public final class ResultProofs {
         return !obligations(claim).isEmpty();
     }
 
-    /** Whether no round changes a bound on the liars. Otherwise a process that lags may believe too few tellers. */
-    public boolean areLiarBoundsConstant() {
-        return output.constantLiarBounds()
-                .filter(all -> all.stream().allMatch(this::holdsInEachStep))
-                .isPresent();
+    /** Whether the {@linkplain OutputReading#witnessConditions condition on the tellers} of this name is proved. */
+    public boolean provesWitnessCondition(String name) {
+        return named(output.witnessConditions().orElse(List.of()), name).anyMatch(this::holdsInEachStep);
     }
 
     private boolean holdsInEachStep(GuidedClaim step) {

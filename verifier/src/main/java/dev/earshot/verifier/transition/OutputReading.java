@@ -29,7 +29,8 @@ import org.jspecify.annotations.NullMarked;
  * @param bypassed the names of the fields that both {@code output()} and a claim read, if results can be told
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
- * @param constantLiarBounds the step claims that no round changes a bound on the liars; absent if they cannot be read
+ * @param witnessConditions the step claims without which liars may suffice to tell a result; absent if they cannot be
+ *     read
  * @hidden
  */
 @Internal
@@ -43,7 +44,7 @@ public record OutputReading(
         List<String> bypassed,
         Optional<GuidedClaim> agreement,
         Optional<GuidedClaim> irrevocability,
-        Optional<List<GuidedClaim>> constantLiarBounds) {
+        Optional<List<GuidedClaim>> witnessConditions) {
     /** The process whose output is the result of p: p itself, or the one that has told it. */
     public static final Function SOURCE = Function.of("result-source", List.of(Sort.PID), Sort.PID, Role.STATE);
 
@@ -83,7 +84,7 @@ public record OutputReading(
                 bypassed,
                 agreement.map(claim -> claim.map(change)),
                 irrevocability.map(claim -> claim.map(change)),
-                constantLiarBounds.map(
+                witnessConditions.map(
                         all -> all.stream().map(claim -> claim.map(change)).toList()));
     }
 }

@@ -145,10 +145,11 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
         return Trial.of(changed, claims, verifier);
     }
 
+    /** The question is what the class could assume, so its engines would go by the changed assumptions too. */
     private Protocol<P> changed(Assumption<P> assumption, Optional<RoundPredicate<P>> instead) {
         List<String> dropped = new ArrayList<>(List.of(assumption.name()));
         protocol.spec().enforced().ifPresent(enforced -> dropped.add(enforced.name()));
-        Protocol<P> changed = protocol.withClaims(spec -> {
+        Protocol<P> changed = protocol.withOwnClaims(spec -> {
             spec.include(protocol.spec(), name -> !dropped.contains(name));
             instead.ifPresent(predicate -> assume(spec, predicate, assumption));
         });
@@ -156,7 +157,7 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
             return changed;
         }
         // where nothing is assumed of altered messages there are none, which would be more than was assumed
-        return changed.withClaims(spec -> {
+        return changed.withOwnClaims(spec -> {
             spec.include(changed.spec(), name -> true);
             spec.assume(ValueFaults.atMostAltered(p -> p.n()));
         });

@@ -584,7 +584,8 @@ class ResultVerdictsTest {
 
         assertThat(open(report))
                 .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).hint())
-                        .isEqualTo("assume a bound that no round changes, or state spec.forbidTelling()"))
+                        .isEqualTo("assume in the class a bound on the liars that no round changes, or state"
+ + " spec.forbidTelling()"))
                 .extracting(ClaimReport::name)
                 .containsExactly("nobody decides false", "agreement", "irrevocability");
     }
@@ -600,6 +601,42 @@ class ResultVerdictsTest {
 
         assertThat(open(constant)).isEmpty();
         assertThat(open(untold)).isEmpty();
+    }
+
+    /** The class with these liars, under a test that assumes those. */
+    private static Protocol<ToyWitnessVote> tested(
+            Specification<ToyWitnessVote> ofClass, Specification<ToyWitnessVote> ofTest) {
+        Protocol<ToyWitnessVote> test = ToyWitnessVote.assuming(ofTest);
+        return test.withOwnClaims(spec -> spec.include(ToyWitnessVote.assuming(ofClass).spec(), name -> true))
+                .withClaims(spec -> spec.include(test.spec(), name -> true));
+    }
+
+    static Stream<Protocol<ToyWitnessVote>> testsWithMoreLiarsThanTheClass() {
+        Specification<ToyWitnessVote> few = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0));
+        Specification<ToyWitnessVote> many = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f));
+        return Stream.of(
+                tested(few, many),
+                tested(spec -> {}, few),
+                tested(few, spec -> spec.assume(ValueFaults.atMostLiars(p -> 1))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("testsWithMoreLiarsThanTheClass")
+    void no_claim_on_results_is_proved_among_more_liars_than_the_class_expects(Protocol<ToyWitnessVote> tested) {
+        assertThat(open(verify(tested)))
+                .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).why())
+                        .contains("it is not proved that the specification of the class itself allows for so many liars"))
+                .extracting(ClaimReport::name)
+                .contains("nobody decides false");
+    }
+
+    @Test
+    void they_are_among_fewer_liars() {
+        Report report = verify(tested(
+                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 2 : 0)),
+                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0))));
+
+        assertThat(open(report)).isEmpty();
     }
 
     @Test
