@@ -1,9 +1,11 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.Consensus;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Telling;
 import dev.earshot.specs.lockstep.ToldResults;
+import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
@@ -56,14 +58,15 @@ final class ResultNotes {
      * @param restated the names of those among them that read a result
      */
     ReportNotes ofToldResults(List<? extends Claim<?>> required, List<String> held, List<String> restated) {
+        Set<String> goals = Goals.of(context.protocol.spec());
         return ReportNotes.of(note(telling.excepted(), "is claimed", "are claimed").stream()
                         .map(it -> it + " only of results that processes compute themselves, and not of told ones")
                         .toList())
                 .and(bypassNote().stream().toList())
                 .and(singleResultNote(required, restated))
-                .and(lagNote(required, held, Claim.Kind.PROPERTY))
+                .and(lagNote(required, name -> held.contains(name) && goals.contains(name)))
                 .andSelfChecks(inferredNote())
-                .andSelfChecks(lagNote(required, held, Claim.Kind.INVARIANT))
+                .andSelfChecks(lagNote(required, name -> held.contains(name) && !goals.contains(name)))
                 .andSelfChecks(note(restated, "is proved", "are proved").stream()
                         .map(it -> it + " of told results too")
                         .toList());
@@ -92,11 +95,10 @@ final class ResultNotes {
     }
 
     /** The model has all processes in the same round, and an engine also tells one that is behind. */
-    private List<String> lagNote(List<? extends Claim<?>> claims, List<String> held, Claim.Kind kind) {
+    private List<String> lagNote(List<? extends Claim<?>> claims, Predicate<String> wanted) {
         List<String> resting = names(
                 claims,
-                claim -> claim.kind() == kind
-                        && held.contains(claim.name())
+                claim -> wanted.test(claim.name())
                         && !ToldResults.isUnaffected(claim)
                         && proofs.orElseThrow().restsOnTellersRound(claim.name()));
         return note(resting, "is proved", "are proved").stream()
@@ -107,8 +109,11 @@ final class ResultNotes {
 
     /** The proofs have one teller, which stands for all only if a run has a single result. */
     private List<String> singleResultNote(List<? extends Claim<?>> claims, List<String> restated) {
-        List<String> missing = names(
-                context.protocol.spec().claims(), claim -> justifiesTelling(claim) && !proved.contains(claim.name()));
+        Spec<?> spec = context.protocol.spec();
+        // the claims of a test may lack the two by which the class tells
+        List<String> missing = spec.agreesOnOutput()
+                ? names(spec.claims(), claim -> justifiesTelling(claim) && !proved.contains(claim.name()))
+                : List.of("agreement", "irrevocability");
         List<String> resting =
                 names(claims, claim -> restated.contains(claim.name()) && !ToldResults.isUnaffected(claim));
         return note(resting, "is proved", "are proved").stream()

@@ -17,17 +17,18 @@ import dev.earshot.verifier.transition.StatedClaim.At;
 import dev.earshot.verifier.transition.StatedClaim.Kind;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -93,20 +94,23 @@ public final class ResultProofs {
     }
 
     /**
-     * Whether the proof for told results rests on more than the claim itself, and on fields that rounds change. The proof
-     * has them as in the teller's round, which a process that lags has not reached.
+     * Whether the claim reads a result together with the round, or with a field that rounds change. The proof has those as in
+     * the teller's round, which a process that lags has not reached.
      */
     public boolean restsOnTellersRound(String claim) {
-        Set<Function> changing = system.rounds().stream()
+        Set<Function> changing = new HashSet<>(Set.of(Vocabulary.PHASE));
+        system.rounds().stream()
                 .flatMap(round -> round.updates().stream())
                 .filter(update ->
                         !update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments()))))
                 .map(Layout.Update::function)
                 .filter(function -> !output.functions().contains(function))
-                .collect(Collectors.toSet());
-        return obligations(claim).stream()
-                .filter(it -> !it.isOfStep())
-                .anyMatch(it -> !Collections.disjoint(Rewriting.functions(it.goal()), changing) && !followsAlone(it));
+                .forEach(function -> changing.addAll(List.of(function, Tense.AFTER.of(function))));
+        return named(output.redirected(), claim)
+                .flatMap(it -> it.at().stream())
+                .map(At::formula)
+                .anyMatch(formula ->
+                        isRedirected(formula) && !Collections.disjoint(Rewriting.functions(formula), changing));
     }
 
     /**

@@ -386,6 +386,27 @@ class ResultVerdictsTest {
                                 + " spec.forbidTelling()");
     }
 
+    @Test
+    void the_note_also_names_steps_and_claims_on_the_round_or_on_all_processes() {
+        Report report = verify(Protocol.of(Counter::new, spec -> {
+            spec.invariant("all have counted", g -> g.forAll(p -> !p.decided() || g.forAll(q -> q.hasCounted)));
+            spec.invariant("it is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
+            spec.invariant("none at the start", g -> g.phase() > 0 || g.none(p -> p.decided()));
+            spec.property("of all", g -> g.forAll(p -> g.forAll(q -> !p.decided() || q.hasCounted)));
+            spec.property("of the round", g -> g.forAll(p -> !p.decided() || p.round() >= 1));
+            spec.property("of the result alone", g -> g.none(p -> p.decided(2)));
+            spec.step("of a step", (before, after) -> after.forAll(p -> !p.decided() || p.hasCounted));
+            spec.allowTelling();
+        }));
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(notes(report))
+                .singleElement()
+                .asString()
+                .startsWith("\"of all\", \"of the round\", \"of a step\" are proved of a told process as it is in the"
+                        + " teller's round");
+    }
+
     /** Counts its messages in every round, and decides 1 if there are any. */
     static final class Counter extends DecidingProcess<Integer, Integer> {
         boolean hasCounted;
@@ -613,7 +634,7 @@ class ResultVerdictsTest {
 
     static Stream<Protocol<ToyWitnessVote>> testsWithMoreLiarsThanTheClass() {
         Specification<ToyWitnessVote> few = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0));
-        Specification<ToyWitnessVote> many = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f));
+        Specification<ToyWitnessVote> many = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 2 : 0));
         return Stream.of(
                 tested(few, many),
                 tested(spec -> {}, few),
@@ -647,6 +668,16 @@ class ResultVerdictsTest {
                 .contains(
                         "\"nobody decides false\" is proved of told results only given \"agreement\", which this report"
                                 + " does not prove");
+    }
+
+    @Test
+    void it_does_so_too_if_only_the_class_claims_agreement() {
+        Report report = verify(Protocol.of(
+                Shopper::new, spec -> spec.invariant("no two", g -> g.none(p -> p.decided(2)))));
+
+        assertThat(notes(report))
+                .containsExactly("\"no two\" is proved of told results only given \"agreement\", \"irrevocability\", which"
+                        + " this report does not prove");
     }
 
     @Test
