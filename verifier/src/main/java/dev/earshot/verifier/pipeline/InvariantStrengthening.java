@@ -9,6 +9,7 @@ import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.inference.clauses.UnspokenFields;
 import dev.earshot.verifier.inference.search.InvariantSearch;
+import dev.earshot.verifier.inference.search.InvariantSearchListener;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -24,6 +25,8 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.StoredTerm;
 import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +46,9 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
+    /** Told results get this part of the budget. Their lemmas are simple, and a claim that they break uses it up. */
+    private static final int SHARE_OF_TOLD_RESULTS = 5;
+
     private final ObligationContext<P> stated;
     private final ObligationDecisions before;
     private final Predicate<RunSearches.Suspicion> findsRun;
@@ -64,6 +70,19 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             boolean hasFailedComposed,
             Optional<String> fault,
             Supplier<SystemProofs<P>> proofs) {}
+
+    /** Counts the work of a search whose goals are no claims of the author's, and so tells of none. */
+    private final class SilentListener implements InvariantSearchListener {
+        @Override
+        public void at(int done, int total, String task) {
+            stated.progress.at(done, total, task);
+        }
+
+        @Override
+        public void worked(long units) {
+            stated.scheduler.meter().spend(units);
+        }
+    }
 
     /** @param findsRun searches a run against a claim for this reason; one ends the inference */
     InvariantStrengthening(
@@ -122,6 +141,32 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Adds to proofs of everything the invariants from which these further goals follow. The goals only guide the search,
+     * and are no claims of the result. Empty unless there are such invariants, and everything is proved with them.
+     */
+    Optional<SystemProofs<P>> searchedFor(SystemProofs<P> known, List<GuidedClaim> goals) {
+        Prover prover = stated.scheduler.prover(stated.options.proving(), Attempt.Stage.INFERENCE);
+        InvariantSearch.InferenceResult found;
+        try {
+            found = run(
+                    known.context().system.with(goals),
+                    known.decisions(),
+                    prover,
+                    InvariantSearch.Pass.BY_PHASES,
+                    effort() / SHARE_OF_TOLD_RESULTS,
+                    new SilentListener());
+        } catch (RuntimeException e) {
+            return Optional.of(new SystemProofs<>(known.context(), known.decisions(), Optional.empty(), List.of(fault(e))));
+        }
+        InferredLemmas lemmas =
+                known.context().lemmas.and(InferredLemmas.of(found.invariants(), List.of(), stated.system));
+        return found.invariants().isEmpty()
+                ? Optional.empty()
+                : Optional.of(proved(lemmas, Optional.empty(), List.of()))
+                        .filter(it -> it.isAllProved() && it.context().lemmas.equals(lemmas));
+    }
+
+    /**
      * Goes on from these proofs without composing rounds, with a new budget. A composed goal takes many lemmas at a time, and a
      * false one among them undoes the choice. The result counts only if it proves more, and all that was proved.
      */
@@ -153,8 +198,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed) {
         ObligationDecisions decided = known.decisions();
         Prover prover = stated.scheduler.prover(stated.options.proving(), Attempt.Stage.INFERENCE);
-        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
-        long effort = (long) (share * InvariantSearch.EFFORT);
+        long effort = effort();
         InferenceProgress progress = new InferenceProgress(
                 stated,
                 effort,
@@ -169,13 +213,10 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         progress.tell(progress.with(List.of(), List.of()));
         InvariantSearch.InferenceResult found;
         try {
-            Session session = stated.session.about(known.context().system, prover);
-            InvariantSearch.Reserved reserved = new InvariantSearch.Reserved(taken(stated), proved(decided));
-            found = DeepStack.call(() -> InvariantSearch.run(
-                    stated.protocol, stated.instances::among, session, prover, reserved, pass, effort, progress));
+            found = run(known.context().system, decided, prover, pass, effort, progress);
         } catch (RuntimeException e) {
             // the verdicts from the stated invariants do not depend on the search
-            String fault = "the search for invariants failed; please report it with the algorithm: " + e;
+            String fault = fault(e);
             return new Search<>(false, false, Optional.of(fault), () -> unchanged(fault));
         } finally {
             stated.progress.searched();
@@ -195,6 +236,29 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                 found.hasFailedComposed(),
                 Optional.empty(),
                 () -> proved(progress.with(found.invariants(), found.steps()), found.open(), notes));
+    }
+
+    private long effort() {
+        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
+        return (long) (share * InvariantSearch.EFFORT);
+    }
+
+    /** Searches for the obligations of the system that are not proved among these. */
+    private InvariantSearch.InferenceResult run(
+            RoundSystem system,
+            ObligationDecisions decided,
+            Prover prover,
+            InvariantSearch.Pass pass,
+            long effort,
+            InvariantSearchListener listener) {
+        Session session = stated.session.about(system, prover);
+        InvariantSearch.Reserved reserved = new InvariantSearch.Reserved(taken(stated), proved(decided));
+        return DeepStack.call(() -> InvariantSearch.run(
+                stated.protocol, stated.instances::among, session, prover, reserved, pass, effort, listener));
+    }
+
+    private static String fault(RuntimeException e) {
+        return "the search for invariants failed; please report it with the algorithm: " + e;
     }
 
     private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {

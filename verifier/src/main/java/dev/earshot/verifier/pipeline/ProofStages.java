@@ -10,6 +10,7 @@ import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.proof.ObligationProver;
 import dev.earshot.verifier.runs.RunSearches;
+import dev.earshot.verifier.transition.GuidedClaim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final CrossCheckRunner checks;
     private final SavedLemmas<P> lemmaFile;
 
+    private final ObligationContext<P> stated;
+
     /** The stated claims, with the lemmas that the store has if those have proved exactly this input before. */
     private final ObligationContext<P> context;
 
@@ -40,7 +43,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     ProofStages(ProofModel<P> model, CrossCheckRunner checks, ReportAssembler<P> reports) {
         VerificationBackend.Setup setup = model.subject().setup();
         boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
-        ObligationContext<P> stated = model.withObligations();
+        this.stated = model.withObligations();
         this.checks = checks;
         this.lemmaFile = new SavedLemmas<>(
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
@@ -75,6 +78,28 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             refutation.show(attempt.runs().broken());
         }
         return attempt;
+    }
+
+    /**
+     * Once all is proved of lock-step runs, searches the invariants that show claims of told results too.
+     *
+     * @param goals those claims, as they read if results are told
+     * @return whether the attempt has other proofs now
+     */
+    boolean inferForToldResults(ProofAttempt<P> attempt, List<GuidedClaim> goals) {
+        SystemProofs<P> known = attempt.proofs();
+        if (goals.isEmpty() || !known.isAllProved() || !infers() || context.scheduler.isCancelled()) {
+            return false;
+        }
+        InvariantStrengthening<P> strengthening =
+                new InvariantStrengthening<>(stated, known.decisions(), any -> false, (open, step, advice) -> {});
+        Optional<SystemProofs<P>> stronger =
+                during(Attempt.Stage.LEMMAS, () -> strengthening.searchedFor(known, goals));
+        stronger.ifPresent(proofs -> {
+            attempt.use(proofs);
+            settleByLemmas(attempt);
+        });
+        return stronger.isPresent();
     }
 
     private <R> R during(Attempt.Stage stage, Supplier<R> work) {
@@ -225,10 +250,12 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         attempt.settle();
     }
 
+    private boolean infers() {
+        return context.inference == VerificationBackend.InferenceMode.PROVE && !context.options.quick();
+    }
+
     private boolean mayInfer() {
-        return context.inference == VerificationBackend.InferenceMode.PROVE
-                && context.lemmas.isEmpty()
-                && !context.options.quick();
+        return infers() && context.lemmas.isEmpty();
     }
 
     private boolean isForInference(ProofAttempt<P> attempt) {

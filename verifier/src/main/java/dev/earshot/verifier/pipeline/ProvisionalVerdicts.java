@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
  * @param claims with advice on those that are open
  * @param proved what the cross-checks are to try
  * @param provedIfTold the names of the claims that are proved of told results too
+ * @param openIfTold the goals for inference: the proved claims that may hold of told results too, as they read then
  * @param excludesRuns whether the proofs say that no run breaks the claim of this name
  * @param unexamined the claims that wait until a refuted one is mended
  * @param notes on the specification, on the branches of the code, and on what was searched
@@ -36,6 +37,7 @@ record ProvisionalVerdicts(
         List<ClaimReport> claims,
         ProvedClaims proved,
         List<String> provedIfTold,
+        List<GuidedClaim> openIfTold,
         Predicate<String> excludesRuns,
         Set<String> unexamined,
         ReportNotes notes) {
@@ -70,6 +72,7 @@ record ProvisionalVerdicts(
                         .toList(),
                 proved,
                 List.of(),
+                List.of(),
                 derivation::excludesRunsAgainst,
                 unexamined.names(),
                 ReportNotes.of(SpecificationNotes.of(
@@ -80,12 +83,12 @@ record ProvisionalVerdicts(
 
     /** A copy with other verdicts and more notes. The cross-checks still try all that is proved of lock-step runs. */
     ProvisionalVerdicts with(List<ClaimReport> others, ReportNotes more) {
-        return new ProvisionalVerdicts(others, proved, provedIfTold, excludesRuns, unexamined, notes.and(more));
+        return new ProvisionalVerdicts(others, proved, provedIfTold, openIfTold, excludesRuns, unexamined, notes.and(more));
     }
 
-    /** A copy in which the claims of these names are proved of told results. */
-    ProvisionalVerdicts withProvedIfTold(List<String> names) {
-        return new ProvisionalVerdicts(claims, proved, names, excludesRuns, unexamined, notes);
+    /** A copy in which the claims of these names are proved of told results, and these goals are open. */
+    ProvisionalVerdicts withToldResults(List<String> names, List<GuidedClaim> open) {
+        return new ProvisionalVerdicts(claims, proved, names, open, excludesRuns, unexamined, notes);
     }
 
     /** Queues the search for branches that cannot be taken. Those of a sequence are told with its parts. */

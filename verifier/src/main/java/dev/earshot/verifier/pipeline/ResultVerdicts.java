@@ -14,8 +14,10 @@ import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.results.ResultProofs;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -104,12 +106,19 @@ final class ResultVerdicts {
         }
         List<String> held = names(required, claim -> proved.contains(claim.name()) && !unproved.contains(claim.name()));
         List<String> restated = held.stream().filter(this::readsResults).toList();
+        Map<String, String> examples = unproved.stream().collect(Collectors.toMap(name -> name, this::example));
         List<ClaimReport> claims = lockstep.claims().stream()
-                .map(claim -> unproved.contains(claim.name()) ? withheld(claim) : claim)
+                .map(claim -> unproved.contains(claim.name())
+                        ? withheld(claim, examples.getOrDefault(claim.name(), ""))
+                        : claim)
+                .toList();
+        List<GuidedClaim> open = unproved.stream()
+                .filter(name -> examples.getOrDefault(name, "").isEmpty())
+                .flatMap(name -> proofs.map(it -> it.ifAllAreTold(name)).stream())
                 .toList();
         return (telling.isPossible() ? lockstep : ofComputedResults())
                 .with(claims, notes.ofToldResults(required, held, restated))
-                .withProvedIfTold(held);
+                .withToldResults(held, open);
     }
 
     private boolean readsResults(String claim) {
@@ -142,8 +151,7 @@ final class ResultVerdicts {
                 || proofs.filter(it -> it.holdsIfTold(claim.name())).isPresent();
     }
 
-    private ClaimReport withheld(ClaimReport claim) {
-        String example = example(claim.name());
+    private ClaimReport withheld(ClaimReport claim, String example) {
         String strengthening = example.isEmpty()
                 ? "if no told result can break it, state as an invariant what holds of all processes once one has an"
                         + " output; otherwise "

@@ -100,24 +100,24 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 stages.firstAnswer().schedule();
             }
             ProofAttempt<P> attempt = stages.run(soFar -> tellInterim(model, soFar, checks, output));
+
+            // 4. Derive a provisional verdict on each claim. Told results may need further invariants for that.
+            ProvisionalVerdicts provisional = derived(attempt, checks, output);
+            if (stages.inferForToldResults(attempt, provisional.openIfTold())) {
+                provisional = derived(attempt, checks, output);
+            }
             attempt.proofs().context().lemmas.traceUse(scheduler.attempts(), model.system());
-            return report(model, attempt, checks, output, List.of());
+            return report(model, attempt, provisional, checks, List.of());
         } catch (AssertionError error) {
             throw checks.causeOf(error);
         }
     }
 
-    /** The stages after the proofs. The checks that have ended before are not repeated. */
-    private Report report(
-            ProofModel<P> model,
-            ProofAttempt<P> attempt,
-            CrossCheckRunner checks,
-            List<OutputReading> output,
-            List<String> notes) {
-        // 4. Derive a provisional verdict on each claim. A part of a sequence gives users no results.
+    /** A part of a sequence gives users no results, so its verdicts are about lock-step runs alone. */
+    private ProvisionalVerdicts derived(ProofAttempt<P> attempt, CrossCheckRunner checks, List<OutputReading> output) {
         ProvisionalVerdicts ofLockstep =
                 scheduler.attempts().during(Attempt.Stage.ADVICE, () -> ProvisionalVerdicts.of(attempt, checks));
-        ProvisionalVerdicts provisional = isPart
+        return isPart
                 ? ofLockstep
                 : scheduler
                         .attempts()
@@ -127,7 +127,15 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                                         attempt.proofs().context(),
                                         output.stream().findFirst(),
                                         ofLockstep));
+    }
 
+    /** The stages after the provisional verdicts. The checks that have ended before are not repeated. */
+    private Report report(
+            ProofModel<P> model,
+            ProofAttempt<P> attempt,
+            ProvisionalVerdicts provisional,
+            CrossCheckRunner checks,
+            List<String> notes) {
         // 5. Complete the cross-checks, which have begun beside the proofs.
         CheckResults checked = checks.await(toCheck(attempt, provisional));
 
@@ -146,8 +154,8 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         Report report = report(
                 model,
                 attempt,
+                derived(attempt, checks, output),
                 checks,
-                output,
                 List.of("the long searches for runs have not ended, and might still refute an open claim"));
         if (!scheduler.isCancelled()) {
             setup.progress().reportedSoFar(report);

@@ -18,6 +18,7 @@ import dev.earshot.verifier.transition.StatedClaim.Kind;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,6 +28,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -94,6 +96,27 @@ public final class ResultProofs {
     }
 
     /**
+     * The claim as it reads if all processes without a result are told, for the search for invariants. That is the worst case
+     * of most claims. It only guides the search, and {@link #holdsIfTold} still covers every set of told processes.
+     */
+    public GuidedClaim ifAllAreTold(String claim) {
+        Map<Integer, Term> byRound = new TreeMap<>();
+        for (Obligation it : obligations(claim)) {
+            Term goal = Terms.implies(it.own(), ToldView.ofEveryTeller(ToldView.ofAllTold(it.goal())));
+            byRound.merge(it.round(), goal, Terms::and);
+        }
+        GuidedClaim stated = named(output.claims(), claim).findFirst().orElseThrow();
+        Kind kind = switch (stated.kind()) {
+            case STEP -> Kind.STEP;
+            case INVARIANT_SINCE_START, PROPERTY_SINCE_START -> Kind.PROPERTY_SINCE_START;
+            default -> Kind.PROPERTY;
+        };
+        List<At> readings = new ArrayList<>();
+        byRound.forEach((round, goal) -> readings.add(new At(round, goal, List.of())));
+        return new GuidedClaim(kind, FoundNames.unused("if told: " + claim, system.stated()), stated.where(), readings);
+    }
+
+    /**
      * Whether the claim reads a result together with the round, or with a field that rounds change. The proof has those as in
      * the teller's round, which a process that lags has not reached.
      */
@@ -157,10 +180,11 @@ public final class ResultProofs {
                 .min(Comparator.comparingInt(
                         it -> Math.floorMod(it - round, system.rounds().size())))
                 .orElseThrow();
-        return Terms.and(all.stream()
+        Term there = Terms.and(all.stream()
                 .filter(it -> it.round() == stated)
                 .map(it -> system.stuttering(Terms.implies(it.own(), ToldView.ofEveryTeller(it.goal()))))
                 .toList());
+        return stated >= round ? there : Vocabulary.atPhase(there, Terms.add(Vocabulary.phase(), Terms.integer(1)));
     }
 
     /** What a claim says at one round of computed results, and what must follow once results are told. */

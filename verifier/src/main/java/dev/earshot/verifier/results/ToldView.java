@@ -4,6 +4,7 @@ import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
@@ -14,6 +15,7 @@ import dev.earshot.verifier.transition.OutputReading;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -55,6 +57,17 @@ final class ToldView {
     /** A restated claim for all tellers. An induction needs that, since one output may be computed from another. */
     static Term ofEveryTeller(Term restated) {
         return Rewriting.generalise(restated, THE_TELLER);
+    }
+
+    /** A restated claim for two choices: all have been told, or all are told during the round. */
+    static Term ofAllTold(Term restated) {
+        return Terms.and(chosen(restated, Literal.TRUE), chosen(restated, Literal.FALSE));
+    }
+
+    private static Term chosen(Term restated, Term isToldBefore) {
+        Map<Function, Term> choice = Map.of(IS_TOLD, isToldBefore, IS_TOLD_IN_ROUND, Literal.TRUE);
+        return Rewriting.replace(
+                restated, (function, arguments) -> choice.getOrDefault(function, Terms.apply(function, arguments)));
     }
 
     /** @param takes says when the source of a process is the teller; otherwise it is the process itself */

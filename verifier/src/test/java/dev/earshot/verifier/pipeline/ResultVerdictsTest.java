@@ -435,6 +435,88 @@ class ResultVerdictsTest {
         }
     }
 
+    /** Rests for a round, and then commits if all vote yes. Who has voted no releases its lock. */
+    static final class Committer extends DecidingProcess<Boolean, Boolean> {
+        boolean vote;
+        boolean hasReleased;
+
+        @Override
+        protected void init(Boolean input) {
+            vote = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Rest(), new Vote());
+        }
+
+        final class Rest extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {}
+
+            @Override
+            public void update(Mailbox<Boolean> in) {}
+        }
+
+        final class Vote extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(vote);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                hasReleased |= !vote;
+                if (in.countOf(true) == n()) {
+                    decide(true);
+                }
+            }
+        }
+    }
+
+    private static Protocol<Committer> committer(Specification<Committer> claim) {
+        return Protocol.of(Committer::new, spec -> {
+            spec.invariant("only commits", g -> g.none(p -> p.decided(false)));
+            spec.invariant("who releases has voted no", g -> g.none(p -> p.hasReleased && p.vote));
+            claim.specify(spec);
+            spec.allowTelling();
+        });
+    }
+
+    @Test
+    void the_induction_carries_a_claim_on_the_phase_into_the_next_phase() {
+        Report report = verify(committer(spec -> spec.step(
+                        "the first rest decides nothing",
+                        (before, after) -> before.phase() > 0
+                                || before.forAll(p -> p.decided() == after.at(p).decided()))
+                .in(Committer.Rest.class)));
+
+        assertThat(open(report)).isEmpty();
+    }
+
+    @Test
+    void an_invariant_that_only_told_results_need_is_inferred() {
+        Protocol<Committer> protocol = committer(spec -> spec.step(
+                "no commit after a release",
+                (before, after) -> before.none(
+                        p -> p.hasReleased && !p.decided() && after.at(p).decided())));
+
+        Report inferred = ToyBudget.verifier().inferring(true).verify(protocol);
+
+        assertThat(open(verify(protocol))).extracting(ClaimReport::name).containsExactly("no commit after a release");
+        assertThat(inferred.exitCode()).isZero();
+        assertThat(inferred.inferred()).isNotEmpty();
+    }
+
+    @Test
+    void no_inferred_invariant_proves_a_claim_that_a_rare_told_result_breaks() {
+        assertWithheld(
+                ToyBudget.verifier()
+                        .inferring(true)
+                        .verify(ToyPriceVote.claiming(ToyPriceVote::claimLimitOfHighPrices)),
+                "");
+    }
+
     /** Decides 1 if its limit allows that. Its own claims do not mind telling. */
     static final class Shopper extends DecidingProcess<Integer, Integer> {
         int limit;
