@@ -17,9 +17,6 @@ import java.util.function.Supplier;
  * are asked whether the goal is true at all. Each method tells whether the goal is proved now, or open for another try.
  */
 final class ProofEscalation {
-    /** How often a claim gets other lemmas because the prover cannot follow. */
-    private static final int RETRIES = 2;
-
     /** With so many lemmas, a short attempt fails for want of effort rather than of a lemma. */
     private static final int MANY_LEMMAS = 8;
 
@@ -137,7 +134,8 @@ final class ProofEscalation {
             progress.triesAtLength(Optional.empty());
             return isPatient;
         }
-        return goal.isClaimed() && goal.unhelpful.size() < RETRIES && avoidCostliest(goal);
+        // a claim cannot be exchanged, so it gets other lemmas for as long as its budget lasts
+        return goal.isClaimed() && avoidCostliest(goal);
     }
 
     /** Whether a conjecture was given up without the long attempts; it is a candidate again. */
