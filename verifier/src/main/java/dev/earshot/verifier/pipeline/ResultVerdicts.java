@@ -16,10 +16,12 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -47,6 +49,7 @@ final class ResultVerdicts {
 
     private final Optional<ResultProofs> proofs;
     private final ResultNotes notes;
+    private final Map<String, String> examples = new HashMap<>();
 
     private ResultVerdicts(ObligationContext<?> context, Optional<OutputReading> output, ProvisionalVerdicts lockstep) {
         this.context = context;
@@ -106,14 +109,11 @@ final class ResultVerdicts {
         }
         List<String> held = names(required, claim -> proved.contains(claim.name()) && !unproved.contains(claim.name()));
         List<String> restated = held.stream().filter(this::readsResults).toList();
-        Map<String, String> examples = unproved.stream().collect(Collectors.toMap(name -> name, this::example));
         List<ClaimReport> claims = lockstep.claims().stream()
-                .map(claim -> unproved.contains(claim.name())
-                        ? withheld(claim, examples.getOrDefault(claim.name(), ""))
-                        : claim)
+                .map(claim -> unproved.contains(claim.name()) ? withheld(claim) : claim)
                 .toList();
         List<GuidedClaim> open = unproved.stream()
-                .filter(name -> examples.getOrDefault(name, "").isEmpty())
+                .filter(name -> example(name).isEmpty())
                 .flatMap(name -> proofs.map(it -> it.ifAllAreTold(name)).stream())
                 .toList();
         return (telling.isPossible() ? lockstep : ofComputedResults())
@@ -147,11 +147,13 @@ final class ResultVerdicts {
     }
 
     private boolean holdsIfTold(Claim<?> claim) {
+        BooleanSupplier isBroken = () -> !example(claim.name()).isEmpty();
         return ToldResults.isUnaffected(claim)
-                || proofs.filter(it -> it.holdsIfTold(claim.name())).isPresent();
+                || proofs.filter(it -> it.holdsIfTold(claim.name(), isBroken)).isPresent();
     }
 
-    private ClaimReport withheld(ClaimReport claim, String example) {
+    private ClaimReport withheld(ClaimReport claim) {
+        String example = example(claim.name());
         String strengthening = example.isEmpty()
                 ? "if no told result can break it, state as an invariant what holds of all processes once one has an"
                         + " output; otherwise "
@@ -179,6 +181,10 @@ final class ResultVerdicts {
 
     /** A run in which a told result breaks the claim, in words; empty if none is found. */
     private String example(String claim) {
+        return examples.computeIfAbsent(claim, this::searchedExample);
+    }
+
+    private String searchedExample(String claim) {
         return lockstep.proved()
                 .toldRuns(context)
                 .against(Set.of(claim))

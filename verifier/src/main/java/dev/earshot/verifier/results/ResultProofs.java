@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -87,12 +88,17 @@ public final class ResultProofs {
                         || corollaries.holdsAcross(at.round(), List.of(), new Labelled(step.name(), at.formula())));
     }
 
-    /** Whether a proved claim is proved of told results too. */
-    public boolean holdsIfTold(String claim) {
+    /**
+     * Whether a proved claim is proved of told results too.
+     *
+     * @param isBroken searches a run against that; it is asked before the inductions, which take long to fail
+     */
+    public boolean holdsIfTold(String claim, BooleanSupplier isBroken) {
         List<Obligation> open = obligations(claim).stream()
                 .dropWhile(it -> isValid(it, List.of()))
                 .toList();
-        return open.isEmpty() || outputsAppearTogether() || followByInduction(claim, open);
+        return open.isEmpty()
+                || (!isBroken.getAsBoolean() && (outputsAppearTogether() || followByInduction(claim, open)));
     }
 
     /**

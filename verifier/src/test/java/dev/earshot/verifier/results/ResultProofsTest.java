@@ -491,7 +491,7 @@ class ResultProofsTest {
                                 instanceof Outcome.Proved;
             }
         };
-        return new ResultProofs(system, output.get(0), CLAIM::equals, solver).holdsIfTold(CLAIM);
+        return new ResultProofs(system, output.get(0), CLAIM::equals, solver).holdsIfTold(CLAIM, () -> false);
     }
 
     /** What each engine that executes the code says is false. */
