@@ -186,11 +186,10 @@ public final class ResultProofs {
                 .min(Comparator.comparingInt(
                         it -> Math.floorMod(it - round, system.rounds().size())))
                 .orElseThrow();
-        Term there = Terms.and(all.stream()
+        return Terms.and(all.stream()
                 .filter(it -> it.round() == stated)
                 .map(it -> system.stuttering(Terms.implies(it.own(), ToldView.ofEveryTeller(it.goal()))))
                 .toList());
-        return stated >= round ? there : Vocabulary.atPhase(there, Terms.add(Vocabulary.phase(), Terms.integer(1)));
     }
 
     /** What a claim says at one round of computed results, and what must follow once results are told. */

@@ -435,7 +435,7 @@ class ResultVerdictsTest {
         }
     }
 
-    /** Rests for a round, and then commits if all vote yes. Who has voted no releases its lock. */
+    /** Commits if all vote yes. Who has voted no releases its lock. */
     static final class Committer extends DecidingProcess<Boolean, Boolean> {
         boolean vote;
         boolean hasReleased;
@@ -447,15 +447,7 @@ class ResultVerdictsTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Rest(), new Vote());
-        }
-
-        final class Rest extends Round<Boolean> {
-            @Override
-            public void send(Outbox<Boolean> out) {}
-
-            @Override
-            public void update(Mailbox<Boolean> in) {}
+            return List.of(new Vote());
         }
 
         final class Vote extends Round<Boolean> {
@@ -474,32 +466,16 @@ class ResultVerdictsTest {
         }
     }
 
-    private static Protocol<Committer> committer(Specification<Committer> claim) {
-        return Protocol.of(Committer::new, spec -> {
-            spec.invariant("only commits", g -> g.none(p -> p.decided(false)));
-            spec.invariant("who releases has voted no", g -> g.none(p -> p.hasReleased && p.vote));
-            claim.specify(spec);
-            spec.allowTelling();
-        });
-    }
-
-    @Test
-    void the_induction_carries_a_claim_on_the_phase_into_the_next_phase() {
-        Report report = verify(committer(spec -> spec.step(
-                        "the first rest decides nothing",
-                        (before, after) -> before.phase() > 0
-                                || before.forAll(p -> p.decided() == after.at(p).decided()))
-                .in(Committer.Rest.class)));
-
-        assertThat(open(report)).isEmpty();
-    }
-
     @Test
     void an_invariant_that_only_told_results_need_is_inferred() {
-        Protocol<Committer> protocol = committer(spec -> spec.step(
-                "no commit after a release",
-                (before, after) -> before.none(
-                        p -> p.hasReleased && !p.decided() && after.at(p).decided())));
+        Protocol<Committer> protocol = Protocol.of(Committer::new, spec -> {
+            spec.invariant("only commits", g -> g.none(p -> p.decided(false)));
+            spec.invariant("who releases has voted no", g -> g.none(p -> p.hasReleased && p.vote));
+            spec.step(
+                    "no commit after a release",
+                    (before, after) -> before.none(p -> p.hasReleased && !p.decided() && after.at(p).decided()));
+            spec.allowTelling();
+        });
 
         Report inferred = ToyBudget.verifier().inferring(true).verify(protocol);
 
