@@ -95,11 +95,15 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
                 new InvariantStrengthening<>(stated, known.decisions(), any -> false, (open, step, advice) -> {});
         Optional<SystemProofs<P>> stronger =
                 during(Attempt.Stage.LEMMAS, () -> strengthening.searchedFor(known, goals));
-        stronger.ifPresent(proofs -> {
-            attempt.use(proofs);
-            settleByLemmas(attempt);
-        });
+        stronger.ifPresent(attempt::use);
         return stronger.isPresent();
+    }
+
+    /** Stores lemmas that have proved everything for the next verification. */
+    void keepLemmas(ProofAttempt<P> attempt) {
+        if (attempt.runs().broken().isEmpty()) {
+            lemmaFile.entry().keep(attempt.proofs().context().lemmas);
+        }
     }
 
     private <R> R during(Attempt.Stage stage, Supplier<R> work) {
@@ -242,11 +246,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Ends an attempt in which lemmas have proved everything, and stores those for the next verification. */
+    /** Ends an attempt in which lemmas have proved everything. */
     private void settleByLemmas(ProofAttempt<P> attempt) {
-        if (attempt.runs().broken().isEmpty()) {
-            lemmaFile.entry().keep(attempt.proofs().context().lemmas);
-        }
+        keepLemmas(attempt);
         attempt.settle();
     }
 

@@ -105,6 +105,10 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             ProvisionalVerdicts provisional = derived(attempt, checks, output);
             if (stages.inferForToldResults(attempt, provisional.openIfTold())) {
                 provisional = derived(attempt, checks, output);
+                // from stored lemmas an unfinished search would go on, and prove more than a cold verification
+                if (provisional.openIfTold().isEmpty()) {
+                    stages.keepLemmas(attempt);
+                }
             }
             attempt.proofs().context().lemmas.traceUse(scheduler.attempts(), model.system());
             return report(model, attempt, provisional, checks, List.of());
