@@ -182,17 +182,17 @@ public final class Telling<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The step claims without which {@link #witnesses} may all be liars, each under a name that states it. A process that
-     * lags reads a bound in its own state, so no round may change one. An engine that is given the class reads the bounds of
-     * the class's own specification, so those must allow for all who lie under this one.
+     * The step claims without which the {@link #witnesses} may all be liars, each under a name that states it.
+     *
+     * <p>A process that lags reads a bound in its own state, so no round may change one. An engine that is given the
+     * class reads the bounds of the class's own specification, so those must allow for all who lie under this one.
      */
     public Spec<P> witnessConditions() {
         Spec<P> conditions = new Spec<>(protocol.rounds());
         if (!protocol.isAltered()) {
             return conditions;
         }
-        Optional<Telling<P>> ofClass =
-                shipped.get().map(Protocol::telling).filter(it -> it != this && it.isPossible);
+        Optional<Telling<P>> ofClass = shipped.get().map(Protocol::telling).filter(it -> it != this && it.isPossible);
         Stream.concat(liarBounds.stream(), ofClass.stream().flatMap(it -> it.liarBounds.stream()))
                 .map(Telling::isConstant)
                 .reduce((one, other) -> (before, after) -> one.holds(before, after) && other.holds(before, after))

@@ -77,7 +77,8 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         functions.retainAll(system.functions());
         Optional<List<GuidedClaim>> consensus =
                 protocol.spec().agreesOnOutput() ? Optional.empty() : claims(consensus());
-        Optional<List<GuidedClaim>> witnessConditions = claims(protocol.telling().witnessConditions());
+        Optional<List<GuidedClaim>> witnessConditions =
+                claims(protocol.telling().witnessConditions());
         List<GuidedClaim> claims = withGoals(system.claims(), system.terminations());
         return redirected(claims, functions)
                 .map(redirected -> new OutputReading(

@@ -46,8 +46,8 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
-    /** Told results get this part of the budget. Their lemmas are simple, and a claim that they break uses it up. */
-    private static final int SHARE_OF_TOLD_RESULTS = 5;
+    /** Told results get only this share of the budget: their lemmas are simple, and a false goal uses it all up. */
+    private static final double SHARE_OF_TOLD_RESULTS = 0.2;
 
     private final ObligationContext<P> stated;
     private final ObligationDecisions before;
@@ -142,7 +142,9 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
 
     /**
      * Adds to proofs of everything the invariants from which these further goals follow. The goals only guide the search,
-     * and are no claims of the result. Empty unless there are such invariants, and everything is proved with them.
+     * and are no claims of the result.
+     *
+     * @return empty if the proofs stay as they are; after a fault of the search, the same proofs with a note on it
      */
     Optional<SystemProofs<P>> searchedFor(SystemProofs<P> known, List<GuidedClaim> goals) {
         Prover prover = stated.scheduler.prover(stated.options.proving(), Attempt.Stage.INFERENCE);
@@ -153,10 +155,11 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                     known.decisions(),
                     prover,
                     InvariantSearch.Pass.BY_PHASES,
-                    effort() / SHARE_OF_TOLD_RESULTS,
+                    (long) (SHARE_OF_TOLD_RESULTS * effort()),
                     new SilentListener());
         } catch (RuntimeException e) {
-            return Optional.of(new SystemProofs<>(known.context(), known.decisions(), Optional.empty(), List.of(fault(e))));
+            return Optional.of(
+                    new SystemProofs<>(known.context(), known.decisions(), Optional.empty(), List.of(fault(e))));
         }
         InferredLemmas lemmas =
                 known.context().lemmas.and(InferredLemmas.of(found.invariants(), List.of(), stated.system));

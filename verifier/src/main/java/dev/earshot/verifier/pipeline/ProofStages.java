@@ -31,6 +31,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final CrossCheckRunner checks;
     private final SavedLemmas<P> lemmaFile;
 
+    /** The stated claims alone. */
     private final ObligationContext<P> stated;
 
     /** The stated claims, with the lemmas that the store has if those have proved exactly this input before. */

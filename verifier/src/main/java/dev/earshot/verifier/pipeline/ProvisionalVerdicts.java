@@ -83,7 +83,8 @@ record ProvisionalVerdicts(
 
     /** A copy with other verdicts and more notes. The cross-checks still try all that is proved of lock-step runs. */
     ProvisionalVerdicts with(List<ClaimReport> others, ReportNotes more) {
-        return new ProvisionalVerdicts(others, proved, provedIfTold, openIfTold, excludesRuns, unexamined, notes.and(more));
+        return new ProvisionalVerdicts(
+                others, proved, provedIfTold, openIfTold, excludesRuns, unexamined, notes.and(more));
     }
 
     /** A copy in which the claims of these names are proved of told results, and these goals are open. */

@@ -58,17 +58,15 @@ final class ResultNotes {
      * @param restated the names of those among them that read a result
      */
     ReportNotes ofToldResults(List<? extends Claim<?>> required, List<String> held, List<String> restated) {
-        Set<String> goals = Goals.of(context.protocol.spec());
         return ReportNotes.of(note(telling.excepted(), "is claimed", "are claimed").stream()
                         .map(it -> it + " only of results that processes compute themselves, and not of told ones")
                         .toList())
                 .and(bypassNote().stream().toList())
                 .and(singleResultNote(required, restated))
-                .and(lagNote(required, name -> held.contains(name) && goals.contains(name)))
+                .and(lagNote(required, held))
                 .andSelfChecks(inferredNote())
-                .andSelfChecks(lagNote(required, name -> held.contains(name) && !goals.contains(name)))
                 .andSelfChecks(note(restated, "is proved", "are proved").stream()
-                        .map(it -> it + " of told results too")
+                        .map(it -> it + " of told results too, where all processes are in the same round")
                         .toList());
     }
 
@@ -82,7 +80,8 @@ final class ResultNotes {
         Telling.Harm harm = telling.harm().orElseThrow();
         return "a process that lags is not told the result, since that would break \"" + harm.claim() + "\": "
                 + harm.example() + ". Add spec.forbidTelling() to confirm that. If only computed results are meant, add"
-                + " spec.allowTelling(" + quoted(unproved.isEmpty() ? List.of(harm.claim()) : unproved) + ")";
+                + " spec.allowTelling(" + quoted(unproved.isEmpty() ? List.of(harm.claim()) : unproved)
+                + ") after the claims";
     }
 
     /** A claim about the fields behind {@code output()} is easily taken for one about results. */
@@ -95,15 +94,18 @@ final class ResultNotes {
     }
 
     /** The model has all processes in the same round, and an engine also tells one that is behind. */
-    private List<String> lagNote(List<? extends Claim<?>> claims, Predicate<String> wanted) {
+    private List<String> lagNote(List<? extends Claim<?>> claims, List<String> held) {
+        Set<String> goals = Goals.of(context.protocol.spec());
         List<String> resting = names(
                 claims,
-                claim -> wanted.test(claim.name())
+                claim -> goals.contains(claim.name())
+                        && held.contains(claim.name())
                         && !ToldResults.isUnaffected(claim)
                         && proofs.orElseThrow().restsOnTellersRound(claim.name()));
         return note(resting, "is proved", "are proved").stream()
-                .map(it -> it + " of a told process as it is in the teller's round; one that is told while it lags has"
-                        + " the fields of an earlier round, so if those matter, " + forbidding())
+                .map(it -> it + " of told results where all processes are in the same round; a process that is told"
+                        + " while it lags still has the fields of an earlier round, so to rule that out, "
+                        + forbidding())
                 .toList();
     }
 

@@ -129,7 +129,8 @@ final class ResultVerdicts {
     private Optional<String> unprovedWitnessCondition() {
         return telling.witnessConditions().claims().stream()
                 .map(Claim::name)
-                .filter(name -> proofs.filter(it -> it.provesWitnessCondition(name)).isEmpty())
+                .filter(name ->
+                        proofs.filter(it -> it.provesWitnessCondition(name)).isEmpty())
                 .findFirst()
                 .filter(any -> telling.mayHappen());
     }
@@ -167,12 +168,12 @@ final class ResultVerdicts {
     }
 
     private static ClaimReport withheld(ClaimReport claim, String detail, String hint) {
-        String premise =
-                claim.verdict() instanceof Verdict.Given given ? "given " + ResultNotes.quoted(given.claims()) + ", " : "";
+        String premise = claim.verdict() instanceof Verdict.Given given
+                ? "given " + ResultNotes.quoted(given.claims()) + ", "
+                : "";
         Verdict unknown = new Verdict.Unknown(
-                premise
-                        + "it is proved of the results that processes compute, but not of one that a process is told by another"
-                        + detail,
+                premise + "it is proved of the results that processes compute, but not of one that a process is told"
+                        + " by another" + detail,
                 Optional.empty(),
                 "",
                 hint);

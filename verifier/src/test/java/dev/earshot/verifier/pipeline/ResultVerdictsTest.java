@@ -239,7 +239,9 @@ class ResultVerdictsTest {
         assertThat(report.exitCode()).isZero();
         assertThat(notes(report)).isEmpty();
         assertThat(report.notes())
-                .contains("\"a decision has two thirds behind it\", \"validity\" are proved of told results too");
+                .contains(
+                        "\"a decision has two thirds behind it\", \"validity\" are proved of told results too, where all"
+                                + " processes are in the same round");
     }
 
     @Test
@@ -251,7 +253,7 @@ class ResultVerdictsTest {
                 .containsExactly("a process that lags is not told the result, since that would break \"" + LIMIT
                         + "\": with the inputs 2,0,2,2 it is false once p1 is told the result 2. Add"
                         + " spec.forbidTelling() to confirm that. If only computed results are meant, add"
-                        + " spec.allowTelling(\"" + LIMIT + "\")");
+                        + " spec.allowTelling(\"" + LIMIT + "\") after the claims");
     }
 
     @Test
@@ -381,9 +383,9 @@ class ResultVerdictsTest {
         assertThat(report.exitCode()).isZero();
         assertThat(notes(report))
                 .containsExactly(
-                        "\"who decides has counted\" is proved of a told process as it is in the teller's round;"
-                                + " one that is told while it lags has the fields of an earlier round, so if those matter, state"
-                                + " spec.forbidTelling()");
+                        "\"who decides has counted\" is proved of told results where all processes are in the same round;"
+                                + " a process that is told while it lags still has the fields of an earlier round, so to rule"
+                                + " that out, state spec.forbidTelling()");
     }
 
     @Test
@@ -403,8 +405,8 @@ class ResultVerdictsTest {
         assertThat(notes(report))
                 .singleElement()
                 .asString()
-                .startsWith("\"of all\", \"of the round\", \"of a step\" are proved of a told process as it is in the"
-                        + " teller's round");
+                .startsWith("\"of all\", \"of the round\", \"of a step\" are proved of told results where all processes"
+                        + " are in the same round");
     }
 
     /** Counts its messages in every round, and decides 1 if there are any. */
@@ -473,7 +475,8 @@ class ResultVerdictsTest {
             spec.invariant("who releases has voted no", g -> g.none(p -> p.hasReleased && p.vote));
             spec.step(
                     "no commit after a release",
-                    (before, after) -> before.none(p -> p.hasReleased && !p.decided() && after.at(p).decided()));
+                    (before, after) -> before.none(
+                            p -> p.hasReleased && !p.decided() && after.at(p).decided()));
             spec.allowTelling();
         });
 
@@ -575,8 +578,7 @@ class ResultVerdictsTest {
             spec.allowTelling();
         }));
 
-        assertThat(verdict(report, "the price is 1"))
-                .isEqualTo(new Verdict.Given(List.of("limits match"), false));
+        assertThat(verdict(report, "the price is 1")).isEqualTo(new Verdict.Given(List.of("limits match"), false));
         assertThat(verdict(report, LIMIT))
                 .isInstanceOfSatisfying(
                         Verdict.Unknown.class,
@@ -664,7 +666,7 @@ class ResultVerdictsTest {
         assertThat(open(report))
                 .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).hint())
                         .isEqualTo("assume in the class a bound on the liars that no round changes, or state"
- + " spec.forbidTelling()"))
+                                + " spec.forbidTelling()"))
                 .extracting(ClaimReport::name)
                 .containsExactly("nobody decides false", "agreement", "irrevocability");
     }
@@ -686,7 +688,8 @@ class ResultVerdictsTest {
     private static Protocol<ToyWitnessVote> tested(
             Specification<ToyWitnessVote> ofClass, Specification<ToyWitnessVote> ofTest) {
         Protocol<ToyWitnessVote> test = ToyWitnessVote.assuming(ofTest);
-        return test.withOwnClaims(spec -> spec.include(ToyWitnessVote.assuming(ofClass).spec(), name -> true))
+        return test.withOwnClaims(
+                        spec -> spec.include(ToyWitnessVote.assuming(ofClass).spec(), name -> true))
                 .withClaims(spec -> spec.include(test.spec(), name -> true));
     }
 
@@ -704,7 +707,8 @@ class ResultVerdictsTest {
     void no_claim_on_results_is_proved_among_more_liars_than_the_class_expects(Protocol<ToyWitnessVote> tested) {
         assertThat(open(verify(tested)))
                 .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).why())
-                        .contains("it is not proved that the specification of the class itself allows for so many liars"))
+                        .contains(
+                                "it is not proved that the specification of the class itself allows for so many liars"))
                 .extracting(ClaimReport::name)
                 .contains("nobody decides false");
     }
@@ -730,12 +734,13 @@ class ResultVerdictsTest {
 
     @Test
     void it_does_so_too_if_only_the_class_claims_agreement() {
-        Report report = verify(Protocol.of(
-                Shopper::new, spec -> spec.invariant("no two", g -> g.none(p -> p.decided(2)))));
+        Report report =
+                verify(Protocol.of(Shopper::new, spec -> spec.invariant("no two", g -> g.none(p -> p.decided(2)))));
 
         assertThat(notes(report))
-                .containsExactly("\"no two\" is proved of told results only given \"agreement\", \"irrevocability\", which"
-                        + " this report does not prove");
+                .containsExactly(
+                        "\"no two\" is proved of told results only given \"agreement\", \"irrevocability\", which"
+                                + " this report does not prove");
     }
 
     @Test
