@@ -222,9 +222,11 @@ final class ResultNotes {
 
     /** All results are one output, so these two claims hold of told results if they hold of computed ones. */
     static boolean justifiesTelling(Claim<?> claim) {
-        Object code = ToldResults.code(claim);
-        return Consensus.agreement().getClass().isInstance(code)
-                || Consensus.irrevocability().getClass().isInstance(code);
+        return Consensus.agreement().getClass().isInstance(ToldResults.code(claim)) || isIrrevocability(claim);
+    }
+
+    static boolean isIrrevocability(Claim<?> claim) {
+        return Consensus.irrevocability().getClass().isInstance(ToldResults.code(claim));
     }
 
     static List<String> names(List<? extends Claim<?>> claims, Predicate<Claim<?>> wanted) {

@@ -135,10 +135,16 @@ final class ResultVerdicts {
                 .filter(any -> telling.mayHappen());
     }
 
-    /** Nothing is known of a forged result, not even that it agrees with the others. */
+    /**
+     * A forged result need not even agree with the others. It is irrevocable all the same: only a process without a result
+     * is told one, and that process keeps it.
+     */
     private ProvisionalVerdicts ofForgedResults(String condition) {
-        List<String> unproved =
-                names(telling.claims(), claim -> provedOrGiven.contains(claim.name()) && readsResults(claim.name()));
+        List<String> unproved = names(
+                telling.claims(),
+                claim -> provedOrGiven.contains(claim.name())
+                        && readsResults(claim.name())
+                        && !ResultNotes.isIrrevocability(claim));
         String why = ": it is not proved that " + condition + ", so a process that lags may be told a lie";
         String hint = "assume in the class a bound on the liars that no round changes, or " + notes.forbidding();
         List<ClaimReport> claims = lockstep.claims().stream()

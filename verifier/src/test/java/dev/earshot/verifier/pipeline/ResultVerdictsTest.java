@@ -660,7 +660,7 @@ class ResultVerdictsTest {
     }
 
     @Test
-    void no_claim_on_results_is_proved_if_the_bound_on_the_liars_can_change() {
+    void of_results_only_irrevocability_is_proved_if_the_bound_on_the_liars_can_change() {
         Report report = verify(ToyWitnessVote.assuming(ResultVerdictsTest::assumeLateLiar));
 
         assertThat(open(report))
@@ -668,7 +668,8 @@ class ResultVerdictsTest {
                         .isEqualTo("assume in the class a bound on the liars that no round changes, or state"
                                 + " spec.forbidTelling()"))
                 .extracting(ClaimReport::name)
-                .containsExactly("nobody decides false", "agreement", "irrevocability");
+                .containsExactly("nobody decides false", "agreement");
+        assertThat(verdict(report, "irrevocability")).isInstanceOf(Verdict.Proved.class);
     }
 
     @Test
