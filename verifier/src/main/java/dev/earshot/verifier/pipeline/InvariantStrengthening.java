@@ -29,6 +29,7 @@ import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
      */
     private record Search<P extends RoundProcess<?, ?>>(
             boolean hasClosedAny,
-            boolean hasFailedComposed,
+            Set<String> worthRetrying,
             Optional<String> fault,
             Supplier<SystemProofs<P>> proofs) {}
 
@@ -114,7 +115,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
 
     /**
      * Searches invariants, and proves them. A search from saved lemmas comes first. If it leaves something open, the
-     * search without them follows, so that no file loses a proof. If that gives up a composed goal, a pass by rounds is last.
+     * search without them follows, so that no file loses a proof. A second pass, by rounds, is last.
      */
     SystemProofs<P> searched(SavedLemmas<P> saved) {
         if (!stated.scheduler.isCancelled()) {
@@ -125,17 +126,18 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
             return extended.get();
         }
         SystemProofs<P> start = new SystemProofs<>(stated, before);
-        Search<P> anew = search(start, InvariantSearch.Pass.BY_PHASES, this::tellOpen);
+        Search<P> anew = search(start, any -> true, InvariantSearch.Pass.BY_PHASES, this::tellOpen);
         SystemProofs<P> byPhases = anew.proofs().get();
-        SystemProofs<P> proved =
-                anew.hasFailedComposed() && !byPhases.isAllProved() ? searchedByRounds(byPhases) : byPhases;
+        SystemProofs<P> proved = anew.worthRetrying().isEmpty() || byPhases.isAllProved()
+                ? byPhases
+                : searchedByRounds(byPhases, anew.worthRetrying());
         return extended.filter(it -> proved.unproved().containsAll(it.unproved()))
                 .orElse(proved);
     }
 
     /** Goes on from the lemmas of a file. Nobody is told of a failure, since the search without them follows. */
     SystemProofs<P> searchedFrom(SystemProofs<P> known) {
-        return search(known, InvariantSearch.Pass.BY_PHASES, (open, reason) -> {})
+        return search(known, any -> true, InvariantSearch.Pass.BY_PHASES, (open, reason) -> {})
                 .proofs()
                 .get();
     }
@@ -152,7 +154,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         try {
             found = run(
                     known.context().system.with(goals),
-                    known.decisions(),
+                    proved(known.decisions()),
                     prover,
                     InvariantSearch.Pass.BY_PHASES,
                     (long) (SHARE_OF_TOLD_RESULTS * effort()),
@@ -172,13 +174,19 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     /**
      * Goes on from these proofs without composing rounds, with a new budget. A composed goal takes many lemmas at a time, and a
      * false one among them undoes the choice. The result counts only if it proves more, and all that was proved.
+     *
+     * @param claims those that are tried again, besides what all claims rest on
      */
-    private SystemProofs<P> searchedByRounds(SystemProofs<P> known) {
+    private SystemProofs<P> searchedByRounds(SystemProofs<P> known, Set<String> claims) {
         if (stated.scheduler.isCancelled()) {
             return known;
         }
         stated.progress.inferringByRounds();
-        Search<P> again = search(known, InvariantSearch.Pass.BY_ROUNDS, (open, reason) -> {});
+        Search<P> again = search(
+                known,
+                each -> each.isFoundation() || claims.contains(each.claim()),
+                InvariantSearch.Pass.BY_ROUNDS,
+                (open, reason) -> {});
         if (!again.hasClosedAny()) {
             List<String> notes = Stream.concat(known.notes().stream(), again.fault().stream())
                     .toList();
@@ -191,12 +199,13 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Searches the invariants that these proofs lack.
+     * Searches the invariants that these proofs lack for the wanted obligations.
      *
      * @param failed is given the first goal that the search gives up
      */
     private Search<P> search(
             SystemProofs<P> known,
+            Predicate<ProofObligation> wanted,
             InvariantSearch.Pass pass,
             BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed) {
         ObligationDecisions decided = known.decisions();
@@ -214,19 +223,21 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                 },
                 failed);
         progress.tell(progress.with(List.of(), List.of()));
+        Set<String> skipped = new HashSet<>(proved(decided));
+        known.context().obligations.stream().filter(wanted.negate()).forEach(each -> skipped.add(each.name()));
         InvariantSearch.InferenceResult found;
         try {
-            found = run(known.context().system, decided, prover, pass, effort, progress);
+            found = run(known.context().system, skipped, prover, pass, effort, progress);
         } catch (RuntimeException e) {
             // the verdicts from the stated invariants do not depend on the search
             String fault = fault(e);
-            return new Search<>(false, false, Optional.of(fault), () -> unchanged(fault));
+            return new Search<>(false, Set.of(), Optional.of(fault), () -> unchanged(fault));
         } finally {
             stated.progress.searched();
         }
         if (prover.isCancelled() && !stated.scheduler.isCancelled()) {
             // a run breaks a claim, and a refutation is reported without inferred lemmas
-            return new Search<>(false, false, Optional.empty(), () -> new SystemProofs<>(stated, before));
+            return new Search<>(false, Set.of(), Optional.empty(), () -> new SystemProofs<>(stated, before));
         }
         List<String> notes = switch (found.ending()) {
             case PROVED, CANCELLED -> List.of();
@@ -236,7 +247,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
 
         return new Search<>(
                 !found.closed().isEmpty(),
-                found.hasFailedComposed(),
+                found.worthRetrying(),
                 Optional.empty(),
                 () -> proved(progress.with(found.invariants(), found.steps()), found.open(), notes));
     }
@@ -246,16 +257,16 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         return (long) (share * InvariantSearch.EFFORT);
     }
 
-    /** Searches for the obligations of the system that are not proved among these. */
+    /** Searches for the obligations of the system that have none of these names. */
     private InvariantSearch.InferenceResult run(
             RoundSystem system,
-            ObligationDecisions decided,
+            Set<String> skipped,
             Prover prover,
             InvariantSearch.Pass pass,
             long effort,
             InvariantSearchListener listener) {
         Session session = stated.session.about(system, prover);
-        InvariantSearch.Reserved reserved = new InvariantSearch.Reserved(taken(stated), proved(decided));
+        InvariantSearch.Reserved reserved = new InvariantSearch.Reserved(taken(stated), skipped);
         return DeepStack.call(() -> InvariantSearch.run(
                 stated.protocol, stated.instances::among, session, prover, reserved, pass, effort, listener));
     }

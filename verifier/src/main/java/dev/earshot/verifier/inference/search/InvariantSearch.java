@@ -110,7 +110,8 @@ public final class InvariantSearch {
      *
      * @param invariants their own obligations were proved for all n
      * @param closed the names of the obligations that were proved with them
-     * @param hasFailedComposed whether the work on some obligation that stays open has composed rounds
+     * @param worthRetrying the open claims that a second pass may close: the work on them has composed rounds, or ran
+     *     out of a budget that another open claim had used
      * @param candidates how many clauses were considered
      * @param states how many states of executed runs these were tried on
      * @param counterexamples how many counterexamples to induction chose among them
@@ -121,7 +122,7 @@ public final class InvariantSearch {
             List<GoodRoundLemma> steps,
             Set<String> closed,
             Optional<FirstOpenGoal> open,
-            boolean hasFailedComposed,
+            Set<String> worthRetrying,
             int candidates,
             int states,
             int counterexamples,
@@ -139,9 +140,9 @@ public final class InvariantSearch {
      * What the search is to leave alone.
      *
      * @param names that the invariants must not have, besides those that the system states
-     * @param proved the names of the obligations that need no further invariant
+     * @param skipped the names of the obligations that are proved, or given up
      */
-    public record Reserved(Set<String> names, Set<String> proved) {}
+    public record Reserved(Set<String> names, Set<String> skipped) {}
 
     private final InductionGoals goals;
     private final InductionChecker induction;
@@ -151,7 +152,7 @@ public final class InvariantSearch {
     private final AttemptTrace attempts;
     private final Set<String> closed = new LinkedHashSet<>();
     private final List<ProofObligation> failed = new ArrayList<>();
-    private boolean hasFailedComposed;
+    private final Set<String> worthRetrying = new LinkedHashSet<>();
 
     private InvariantSearch(
             InductionGoals goals,
@@ -255,7 +256,7 @@ public final class InvariantSearch {
             };
             StopReason ending = groups.isEmpty()
                     ? StopReason.STUCK
-                    : search.pursueAll(reserved.proved(), progress, naming, explaining);
+                    : search.pursueAll(reserved.skipped(), progress, naming, explaining);
             trace.endAll();
             if (prover.isCancelled() || ending == StopReason.REFUTED) {
                 return new InferenceResult(
@@ -264,7 +265,7 @@ public final class InvariantSearch {
                         List.of(),
                         Set.of(),
                         Optional.empty(),
-                        false,
+                        Set.of(),
                         0,
                         examples.states(),
                         0,
@@ -276,7 +277,7 @@ public final class InvariantSearch {
                     search.steps(naming.get()),
                     search.closed,
                     search.failed.stream().findFirst().map(explaining),
-                    search.hasFailedComposed,
+                    search.worthRetrying,
                     pool.size(),
                     examples.states(),
                     supporter.counterexamples(),
@@ -326,13 +327,13 @@ public final class InvariantSearch {
     }
 
     private StopReason pursueAll(
-            Set<String> proved,
+            Set<String> skipped,
             InvariantSearchListener listener,
             Supplier<SpecStatementWriter> naming,
             Function<ProofObligation, FirstOpenGoal> explaining) {
         StopReason ending = StopReason.PROVED;
         for (InductionGoals.TargetObligation wanted : goals.wanted.stream()
-                .filter(it -> !proved.contains(it.obligation().name()))
+                .filter(it -> !skipped.contains(it.obligation().name()))
                 .sorted(Comparator.comparingInt(InvariantSearch::rank))
                 .toList()) {
             ProofObligation obligation = wanted.obligation();
@@ -361,8 +362,11 @@ public final class InvariantSearch {
                 }
             }
             if (outcome != StopReason.PROVED) {
+                boolean isStarved = outcome == StopReason.EXHAUSTED && !failed.isEmpty() && !isFoundationOpen();
+                if (isStarved || goals.compositions() > compositions) {
+                    worthRetrying.add(obligation.claim());
+                }
                 failed.add(obligation);
-                hasFailedComposed |= goals.compositions() > compositions;
                 if (ending == StopReason.PROVED) {
                     ending = outcome;
                     listener.givesUp(explaining.apply(obligation), outcome);
@@ -397,12 +401,19 @@ public final class InvariantSearch {
         };
     }
 
-    /** Once a claim is open, the author is waiting to hear of it. A termination is worth less than safety. */
+    /**
+     * Once something is open on which all claims rest, no further goal can make a claim proved. A termination is
+     * worth less than safety.
+     */
     private double share(ProofObligation obligation) {
-        if (!failed.isEmpty()) {
+        if (isFoundationOpen()) {
             return SHARE_AFTER_FAILURE;
         }
         return obligation.kind() == Obligation.Kind.LINK ? SHARE_OF_TERMINATION : SHARE_OF_SAFETY;
+    }
+
+    private boolean isFoundationOpen() {
+        return failed.stream().anyMatch(ProofObligation::isFoundation);
     }
 
     /** What all proofs rest on comes first, then safety. */
