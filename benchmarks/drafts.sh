@@ -38,21 +38,16 @@ cpu_of() {
   awk -v ticks="$(getconf CLK_TCK)" '{ print ($14 + $15) / ticks }' "/proc/$1/stat" 2>/dev/null || :
 }
 
-# Verifies the class $1, and notes the CPU time at which it has named an open goal and has a first report.
-# Once the cross-checked report is ready, Ctrl-C prints it.
+# Verifies the class $1, and notes the CPU time at which it first names an open goal.
 verified() {
   local pid line
-  # without job control, a process in the background ignores Ctrl-C
-  set -m
   (ulimit -t "$seconds" && exec "$this" verify "$1" --classpath "$work/classes" --no-cache --verbose --out "$work/out") \
     >"$reports/$1.txt" 2>"$work/progress" &
   pid=$!
-  set +m
   while IFS= read -r line; do
     printf '%s\n' "$line"
     case $line in
-      'so far '*'prints a first report'*) cpu_of "$pid" >"$work/goal" ;;
-      'so far '*'the report is ready'*) kill -INT "$pid" || : ;;
+      'so far '*'the open goal is'*) [ -s "$work/goal" ] || cpu_of "$pid" >"$work/goal" ;;
     esac
   done <"$work/progress" >"$reports/$1.err"
   wait "$pid"
@@ -81,7 +76,7 @@ twice=$(for source in "${sources[@]}"; do class_of "$source"; done | sort | uniq
 compiled "${sources[@]}" || for source in "${sources[@]}"; do compiled "$source" || :; done
 prepare 60
 
-printf '| draft | safe | complete | CPU until the open goal and a first report, s | CPU until the cross-checked report, s |\n|---|---|---|--:|--:|\n'
+printf '| draft | safe | complete | CPU until the open goal, s | CPU until the report, s |\n|---|---|---|--:|--:|\n'
 for source in "${sources[@]}"; do
   name=$(basename "$source" .java)
   class=$(class_of "$source")

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /** Receives the progress of a verification, from any thread. */
 @FunctionalInterface
@@ -126,7 +125,8 @@ public interface Progress {
     default void gaveUp(String goal, Optional<Trace> step, String advice) {}
 
     /**
-     * The verification has spent a fixed effort, and a goal is open so far. It goes on, and may still prove that.
+     * A goal does not follow from the invariants so far. The verification goes on, and may still prove or refute it. This is
+     * called once at most.
      *
      * @param goal the name of the obligation
      * @param step an executed counterexample to it
@@ -138,23 +138,12 @@ public interface Progress {
     default void stillOpen(String goal, Optional<Trace> step, String advice) {}
 
     /**
-     * From now on a report can be had on the goal of {@link #stillOpen} or {@link #gaveUp}. It does not wait for the
-     * cross-checks, so it proves nothing. Each later report replaces it.
-     *
-     * @param report makes it from how the obligations stand then, on any thread and without a solver; empty if a run has
-     *     broken a claim since
-     * @hidden
-     */
-    @Internal
-    default void reportedFirst(Supplier<Optional<Report>> report) {}
-
-    /**
-     * All is done but the long searches for runs. This report is the result unless they refute one of its open claims.
+     * A claim is open, and only the long searches for runs can still decide it.
      *
      * @hidden
      */
     @Internal
-    default void reportedSoFar(Report report) {}
+    default void searchingLongRuns() {}
 
     /**
      * Who is told each attempt of a verification, from any thread. It is asked once, as the verification begins.

@@ -8,7 +8,6 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -23,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -58,10 +56,6 @@ public final class Decided implements AutoCloseable {
     private Optional<Supplier<String>> goal = Optional.empty();
     /** What was said when inference failed. */
     private Optional<String> failedInference = Optional.empty();
-    /** Makes the report that does not wait for the cross-checks, and proves nothing. */
-    private Optional<Supplier<Optional<Report>>> first = Optional.empty();
-    /** The report that is ready before the long searches for runs. */
-    private Optional<Report> interim = Optional.empty();
     /** By open obligation, its claim. */
     private final Map<String, String> open = new HashMap<>();
 
@@ -100,7 +94,7 @@ public final class Decided implements AutoCloseable {
     }
 
     /** The lines by which an interruption names these protocols. */
-    static String unverified(List<Protocol<?>> protocols) {
+    private static String unverified(List<Protocol<?>> protocols) {
         return protocols.stream()
                 .map(each -> "interrupted: " + each.name() + " was not verified\n")
                 .collect(Collectors.joining());
@@ -117,8 +111,6 @@ public final class Decided implements AutoCloseable {
         isInferring = false;
         printed = Optional.empty();
         failedInference = Optional.empty();
-        first = Optional.empty();
-        interim = Optional.empty();
     }
 
     /** Keeps the run that breaks a claim. */
@@ -153,18 +145,6 @@ public final class Decided implements AutoCloseable {
     /** Keeps what the author was told of an inference that has failed. */
     synchronized void gaveUp(String text) {
         failedInference = Optional.of(text);
-    }
-
-    /** Keeps the source of a report that proves nothing yet, and tells whether there was none before. */
-    synchronized boolean reportedFirst(Supplier<Optional<Report>> report) {
-        boolean isNew = first.isEmpty();
-        first = Optional.of(report);
-        return isNew;
-    }
-
-    /** Keeps the report that only the long searches for runs can change. */
-    synchronized void reportedSoFar(Report report) {
-        interim = Optional.of(report);
     }
 
     /** Keeps the advice on an open claim. */
@@ -206,27 +186,6 @@ public final class Decided implements AutoCloseable {
             // told at the end: the threads that decide have nobody to tell it to
             failure = failure == null ? e : failure;
         }
-    }
-
-    /**
-     * Has the latest report printed when the process is told to end, if one is ready and no run has outdated it. Otherwise it
-     * {@link #tell}s.
-     */
-    synchronized void tellOrPrint(Consumer<Report> print) {
-        Optional<Report> latest = !runs.isEmpty() || printed.isPresent()
-                ? Optional.empty()
-                : interim.or(() -> first.flatMap(Supplier::get));
-        if (latest.isEmpty()) {
-            tell();
-            return;
-        }
-        isInterrupted = true;
-        // a first report has neither the lemmas nor the advice of --no-infer
-        say(
-                interim.isPresent()
-                        ? "interrupted during the long searches for runs; the report on " + protocol + " follows\n"
-                        : inferred.text() + advice() + "interrupted; a first report on " + protocol + " follows\n");
-        print.accept(latest.get());
     }
 
     /** Tells what was decided when the process is told to end. */

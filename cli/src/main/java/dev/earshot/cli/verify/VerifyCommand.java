@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -319,25 +318,11 @@ public final class VerifyCommand implements Command {
             decided.nextProtocol(reports.isEmpty() ? "" : Reports.of(reports).failures(), later);
             SummaryPrinter summary = new SummaryPrinter(console, protocol, runs, verbose);
             Optional<SummaryPrinter> atOnce = Optional.of(summary).filter(any -> isReadByPeople() && !obligations);
-            Consumer<Report> add = report -> {
-                reports.add(report);
-                tell(console, protocol, report, runs, summary);
-            };
-            Consumer<Report> onInterrupt = add.andThen(any -> {
-                console.err().print(Decided.unverified(later));
-                print(console, runs, reports);
-            });
-            add.accept(
-                    seeds == null
-                            ? verified(
-                                    console,
-                                    protocol,
-                                    quick ? usual.quickly() : usual,
-                                    store,
-                                    decided,
-                                    atOnce,
-                                    Optional.of(onInterrupt))
-                            : worst(console, protocol, decided));
+            Report report = seeds == null
+                    ? verified(console, protocol, quick ? usual.quickly() : usual, store, decided, atOnce)
+                    : worst(console, protocol, decided);
+            reports.add(report);
+            tell(console, protocol, report, runs, summary);
         }
         return reports;
     }
@@ -415,16 +400,7 @@ public final class VerifyCommand implements Command {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
-            bySeed.put(
-                    next,
-                    verified(
-                            console,
-                            protocol,
-                            options(next),
-                            ProofStore.none(),
-                            decided,
-                            Optional.empty(),
-                            Optional.empty()));
+            bySeed.put(next, verified(console, protocol, options(next), ProofStore.none(), decided, Optional.empty()));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
@@ -441,12 +417,10 @@ public final class VerifyCommand implements Command {
             Options options,
             ProofStore store,
             Decided decided,
-            Optional<SummaryPrinter> atOnce,
-            Optional<Consumer<Report>> onInterrupt)
+            Optional<SummaryPrinter> atOnce)
             throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
-        try (VerifyProgress told =
-                        new VerifyProgress(console, protocol, decided, atOnce, onInterrupt.isPresent(), traced);
+        try (VerifyProgress told = new VerifyProgress(console, protocol, decided, atOnce, traced);
                 CommandSolver solver = second == null ? null : new CommandSolver(second)) {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
@@ -455,7 +429,7 @@ public final class VerifyCommand implements Command {
                     .inferring(!noInfer);
             Report report = told.during(
                     () -> {
-                        onInterrupt.ifPresentOrElse(decided::tellOrPrint, decided::tell);
+                        decided.tell();
                         verifier.cancel();
                         if (solver != null) {
                             solver.stop();

@@ -9,7 +9,6 @@ import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -37,10 +36,9 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final ProgressBar progress;
     private final Decided decided;
     private final Optional<SummaryPrinter> printer;
-    private final boolean isReportPrinted;
     private final int tableWidth;
     private final Optional<AttemptFile> attempts;
-    /** What the search for invariants works on, or the long search for runs after it, while there is one. */
+    /** What the search for invariants works on, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
 
     /** The lemma at which the prover makes its long attempts, while there is one. */
@@ -61,27 +59,22 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     });
 
     VerifyProgress(Console console, Protocol<?> protocol, Decided decided) {
-        this(console, protocol, decided, Optional.empty(), false, Optional.empty());
+        this(console, protocol, decided, Optional.empty(), Optional.empty());
     }
 
-    /**
-     * Progress that also has the first refutation printed at once, if there is a printer.
-     *
-     * @param isReportPrinted whether Ctrl-C prints the latest report, so that this may be promised
-     */
+    /** Progress that also has the first refutation printed at once, if there is a printer. */
     VerifyProgress(
             Console console,
             Protocol<?> protocol,
             Decided decided,
             Optional<SummaryPrinter> printer,
-            boolean isReportPrinted,
             Optional<AttemptFile> attempts) {
         decided.begin(protocol);
         this.protocol = protocol;
         this.progress = new ProgressBar(console, protocol.name(), 1);
         this.decided = decided;
         this.printer = printer;
-        this.isReportPrinted = isReportPrinted;
+
         this.attempts = attempts;
         this.tableWidth = console.tableWidth();
     }
@@ -165,20 +158,8 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     @Override
-    public void reportedFirst(Supplier<Optional<Report>> report) {
-        if (decided.reportedFirst(report) && isReportPrinted) {
-            progress.say("so far   " + protocol.name()
-                    + ": Ctrl-C prints a first report, which proves nothing yet; the proofs go on");
-        }
-    }
-
-    @Override
-    public void reportedSoFar(Report report) {
-        decided.reportedSoFar(report);
-        progress.say("so far   " + protocol.name() + ": "
-                + (isReportPrinted ? "the report is ready, and Ctrl-C prints it; " : "")
-                + "long searches for runs against the open claims follow");
-        goal = Optional.of(() -> protocol.name() + ": searching for runs that violate the open claims");
+    public void searchingLongRuns() {
+        stage = "searching for runs that violate the open claims";
     }
 
     /** Says how to avoid the search next time, if there was one. */

@@ -113,7 +113,7 @@ class CorpusCommandTest {
 
     @Test
     @Tag("heavy")
-    void an_open_input_is_answered_by_the_report_before_the_long_searches() throws Exception {
+    void an_open_input_ends_by_itself_with_its_report() throws Exception {
         CorpusRow open = new CorpusRow(Map.of("input", "registers/CasPaxos", "right", "safe"));
 
         try (CorpusRunner runner = new CorpusRunner(VerifierBuild.current(), folder, Optional.empty())) {
@@ -122,7 +122,7 @@ class CorpusCommandTest {
             assertThat(answer.outcome()).isEqualTo(Answer.Outcome.OPEN);
             assertThat(answer.open()).isNotEmpty();
             assertThat(Files.readAllLines(runner.folder(open).resolve("output.txt")))
-                    .anyMatch(line -> line.endsWith(CorpusRunner.LONG_SEARCHES));
+                    .noneMatch(line -> line.startsWith("interrupted"));
         }
     }
 

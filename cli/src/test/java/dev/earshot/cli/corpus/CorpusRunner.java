@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 final class CorpusRunner implements AutoCloseable {
     static final Path RESULTS = Repository.root().resolve("target/corpus");
 
-    /** After this progress line, only a refutation can change the report. */
-    static final String LONG_SEARCHES = "long searches for runs against the open claims follow";
+    /** After this progress line, 0.7.0 answers a signal with a report that only a refutation could change. */
+    private static final String LONG_SEARCHES = "long searches for runs against the open claims follow";
 
     private final VerifierBuild build;
     private final Path results;

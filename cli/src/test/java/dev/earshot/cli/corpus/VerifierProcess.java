@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /**
  * Runs commands in a child JVM, one after the other. A command is stopped as a user would, by a signal, at which
- * {@code verify} writes its latest report. The next command then gets a new JVM.
+ * 0.7.0 writes its latest report. The next command then gets a new JVM.
  */
 final class VerifierProcess implements AutoCloseable {
     private static final long POLL_MILLIS = 250;

@@ -13,22 +13,17 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Report;
-import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,7 +120,7 @@ class DecidedTest {
     }
 
     /** What is on stderr when the process is told to end, after a verification without inference and these events. */
-    private String interruptedAfter(BiConsumer<VerifyProgress, Report> events, List<Report> printed) {
+    private String interruptedAfter(Consumer<VerifyProgress> events) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(bytes, true, UTF_8);
         Console console = new Console(Path.of(""), caches, err, err, false, false, false, () -> 0, new Folders());
@@ -133,27 +128,25 @@ class DecidedTest {
                 OneThirdRule::new, spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided())));
         try (Decided decided = new Decided(console, null);
                 VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
-            Report report = new Verifier(Options.usual().validating(10), progress, Reader.create()).verify(protocol);
+            new Verifier(Options.usual().validating(10), progress, Reader.create()).verify(protocol);
             progress.inferring();
-            events.accept(progress, report);
+            events.accept(progress);
             bytes.reset();
-            decided.tellOrPrint(printed::add);
+            decided.tell();
         }
         return bytes.toString(UTF_8);
     }
 
     @Test
     void inference_without_a_lemma_leaves_a_counterexample_to_induction() {
-        assertThat(interruptedAfter((progress, report) -> {}, new ArrayList<>()))
+        assertThat(interruptedAfter(progress -> {}))
                 .contains(
                         "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed", "an unreachable state");
     }
 
     @Test
     void an_inference_that_has_failed_leaves_its_open_goal() {
-        assertThat(interruptedAfter(
-                        (progress, report) -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), "state one"),
-                        new ArrayList<>()))
+        assertThat(interruptedAfter(progress -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), "state one")))
                 .endsWith("""
                         so far   OneThirdRule: inference has failed; the open goal is "Vote keeps: claimed"
                           state one
@@ -182,78 +175,6 @@ class DecidedTest {
 
         assertThat(bytes.toString(UTF_8)).contains("1 Vote");
         assertThat(bytes.toString(UTF_8).lines()).allMatch(line -> line.length() <= 50);
-    }
-
-    @Test
-    void a_first_report_is_printed_until_a_later_one_is_ready() {
-        List<Report> printed = new ArrayList<>();
-
-        assertThat(interruptedAfter((progress, report) -> progress.reportedFirst(() -> Optional.of(report)), printed))
-                .endsWith("interrupted; a first report on OneThirdRule follows\n")
-                .doesNotContain("has no verdict", "without inference");
-        assertThat(printed).hasSize(1);
-
-        assertThat(interruptedAfter(
-                        (progress, report) -> {
-                            progress.reportedSoFar(report);
-                            progress.reportedFirst(() -> Optional.of(printed.get(0)));
-                        },
-                        printed))
-                .startsWith("interrupted during the long searches for runs");
-        assertThat(printed).hasSize(2);
-        assertThat(printed.get(1)).isNotSameAs(printed.get(0));
-    }
-
-    private String promised(boolean isReportPrinted, Report report) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream err = new PrintStream(bytes, true, UTF_8);
-        AtomicLong nanos = new AtomicLong();
-        Console console = new Console(Path.of(""), caches, err, err, true, true, true, nanos::get, new Folders());
-        try (Decided decided = new Decided(console, null);
-                VerifyProgress progress = new VerifyProgress(
-                        console,
-                        Protocol.of(OneThirdRule<Integer>::new),
-                        decided,
-                        Optional.empty(),
-                        isReportPrinted,
-                        Optional.empty())) {
-            nanos.set(6_000_000_000L);
-            progress.reportedFirst(() -> Optional.of(report));
-            progress.reportedSoFar(report);
-        }
-        return bytes.toString(UTF_8);
-    }
-
-    @Test
-    void only_a_command_that_prints_a_report_on_ctrl_c_promises_one() {
-        List<Report> printed = new ArrayList<>();
-        interruptedAfter(VerifyProgress::reportedSoFar, printed);
-
-        assertThat(promised(true, printed.get(0))).contains("Ctrl-C prints a first report", "Ctrl-C prints it");
-        assertThat(promised(false, printed.get(0))).contains("long searches").doesNotContain("Ctrl-C");
-    }
-
-    @Test
-    void the_report_that_is_ready_is_printed_unless_a_run_has_outdated_it() {
-        List<Report> printed = new ArrayList<>();
-
-        assertThat(interruptedAfter(VerifyProgress::reportedSoFar, printed))
-                .isEqualTo("interrupted during the long searches for runs; the report on OneThirdRule follows\n");
-        assertThat(printed).hasSize(1);
-
-        Trace step = printed.get(0).claims().stream()
-                .flatMap(it ->
-                        it.verdict() instanceof Verdict.NotInductive open ? Stream.of(open.step()) : Stream.empty())
-                .findFirst()
-                .orElseThrow();
-        assertThat(interruptedAfter(
-                        (progress, report) -> {
-                            progress.reportedSoFar(report);
-                            progress.refuted("claimed", step);
-                        },
-                        printed))
-                .contains("REFUTED  OneThirdRule.claimed\n");
-        assertThat(printed).hasSize(1);
     }
 
     @Test

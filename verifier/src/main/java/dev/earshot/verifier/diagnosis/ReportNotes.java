@@ -20,9 +20,6 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks, List<Strin
     /** No notes. */
     public static final ReportNotes NONE = new ReportNotes(List.of(), Set.of());
 
-    /** Why a first report calls a claim or an obligation unknown that has a proof. */
-    public static final String NOT_CROSS_CHECKED = "its own obligations have proofs, which are not cross-checked yet";
-
     /** Copies the collections. */
     public ReportNotes {
         all = List.copyOf(all);

@@ -6,7 +6,6 @@ import dev.earshot.verifier.proof.ObligationContext;
 import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.TaskResultCache;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * The exploration of the first phases in small groups, which every verification makes. The groups of up to three
- * processes come before any proof, since most mistakes show there. The larger ones are explored beside the proofs, and
+ * processes come before any proof, since most mistakes show there. The larger ones follow the short proofs, and
  * the later searches for runs go on from what it has covered. No group is explored twice for that.
  *
  * @param <P> the processes
@@ -24,21 +23,6 @@ import java.util.stream.Collectors;
 final class FirstExploration<P extends RoundProcess<?, ?>> {
     /** The largest group that is explored before the proofs begin. */
     private static final int BEFORE_PROOFS = 3;
-
-    /** How long proofs may keep the exploration waiting for a thread. */
-    private static final Duration HEAD_START = Duration.ofSeconds(2);
-
-    /** How far the proofs beside the exploration are. */
-    enum ProofState {
-        /** They have not begun. */
-        WAITING,
-        /** A run against a claim cancels them. */
-        PROVING,
-        /** A run against a claim contradicts them. */
-        PROVED,
-        /** Something is open, so all claims have to be explored. */
-        FAILED
-    }
 
     /**
      * That no run of the first exploration breaks a claim.
@@ -60,14 +44,15 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     private final int largest;
     private Optional<RunSearches<P>> awaited = Optional.empty();
 
-    /** Only the thread that runs the stages changes these two. */
-    private volatile ProofState proofs = ProofState.WAITING;
+    /** Whether all obligations are proved, so that the larger groups only serve as a cross-check. */
+    private boolean isCrossCheck;
 
-    private volatile Runnable cancelProofs = () -> {};
+    /** A run of the smallest groups is told only after the first one has been shown. */
+    private volatile boolean tellsAtOnce;
 
     private FirstExploration(ObligationContext<P> context, boolean usesStore) {
         this.context = context;
-        this.runs = context.searches(context.system, this::isNeedless, this::refuted);
+        this.runs = context.searches(context.system, () -> false, this::refuted);
         this.claims = runs.open();
         Map<String, Unbroken> stored = new LinkedHashMap<>();
         if (usesStore) {
@@ -113,44 +98,21 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
         return !runs.broken().isEmpty();
     }
 
-    /** The proofs begin, and a run against a claim is to cancel them in this way. */
-    void proofsBegin(Runnable cancel) {
-        cancelProofs = cancel;
-        proofs = ProofState.PROVING;
-    }
-
-    /** Queues it for an idle thread. */
-    void queue() {
+    /** Queues the larger groups for an idle thread, once all obligations are proved. */
+    void continueAsCrossCheck() {
+        isCrossCheck = true;
         context.scheduler.queue(exploring);
     }
 
-    /** Lets it begin after a short time even if the proofs have all threads, since it may cancel those. */
-    void startAfterHeadStart() {
-        context.scheduler.atTheLatest(HEAD_START, exploring);
-    }
-
-    void proofsAre(ProofState state) {
-        proofs = state;
-    }
-
-    /** Explores now, and samples larger groups, before a long attempt at a proof. Callable from any thread. */
-    synchronized void sampleBeforeLongProofs() {
-        if (proofs == ProofState.PROVING) {
-            exploring.run();
-            Workers.result(exploring);
-            runs.beforeLongProofs();
-        }
-    }
-
-    /** Waits for the exploration, once the proofs have ended, and returns the searches that go on from it. */
+    /** Completes the exploration, and returns the searches that go on from it. */
     RunSearches<P> await() {
         if (awaited.isEmpty()) {
-            awaited = Optional.of(proofs == ProofState.PROVED ? stored() : ofAllClaims());
+            awaited = Optional.of(isCrossCheck ? stored() : ofAllClaims());
         }
         return awaited.get();
     }
 
-    /** Stores the result after inference has proved all, unless the exploration was cut short. */
+    /** Stores the result after a later step has proved all, unless the exploration was cut short. */
     void storeIfComplete() {
         if (!isPartial) {
             stored();
@@ -167,9 +129,9 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
 
     /** Explores all claims, whatever the store has: what that covers guides the later searches. */
     private RunSearches<P> ofAllClaims() {
-        exploring.run();
-        Workers.result(exploring);
         if (!isPartial) {
+            exploring.run();
+            Workers.result(exploring);
             return runs;
         }
         RunSearches<P> again = context.searches(context.system, () -> false, context::tellRefuted);
@@ -177,22 +139,15 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
         return again;
     }
 
-    private boolean isNeedless() {
-        return proofs == ProofState.FAILED && isPartial;
-    }
-
     private void refuted(String claim, Trace run) {
-        if (proofs == ProofState.PROVING) {
-            cancelProofs.run();
-        }
-        // what is found before the proofs is told once its run has been shown
-        if (proofs != ProofState.WAITING) {
+        if (tellsAtOnce) {
             context.tellRefuted(claim, run);
         }
     }
 
     /** Explores the claims that the store does not have, and returns how far. */
     private Map<String, Unbroken> exploreLargerGroups() {
+        tellsAtOnce = true;
         Unbroken found = new Unbroken(runs.first(claims, largest));
         return claims.stream().collect(Collectors.toMap(claim -> claim, claim -> found));
     }

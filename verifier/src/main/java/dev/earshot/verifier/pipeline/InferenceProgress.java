@@ -32,15 +32,20 @@ final class InferenceProgress implements InvariantSearchListener {
     private final InferredLemmas known;
     private final List<ProofObligation> open;
     private final Consumer<Suspicion> suspected;
+    private final BiConsumer<ProofObligation, InferredLemmas> resists;
     private final BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed;
     private final Set<String> untold = new LinkedHashSet<>();
     private LongSupplier spentSoFar = () -> 0;
     private int lemmasGivenUp;
+    private Optional<ProofObligation> pursued = Optional.empty();
+    private InferredLemmas proved = InferredLemmas.NONE;
+    private boolean hasGivenUp;
 
     /**
      * @param known the lemmas that the search starts from
      * @param decided the obligations with these
      * @param suspected is given each sign that a claim is false, perhaps many times
+     * @param resists is given the goal and the lemmas so far once the search takes long, perhaps many times
      * @param failed is given the first goal that the search gives up
      */
     InferenceProgress(
@@ -49,8 +54,10 @@ final class InferenceProgress implements InvariantSearchListener {
             InferredLemmas known,
             ObligationDecisions decided,
             Consumer<Suspicion> suspected,
+            BiConsumer<ProofObligation, InferredLemmas> resists,
             BiConsumer<InvariantSearch.FirstOpenGoal, InvariantSearch.StopReason> failed) {
         this.suspected = suspected;
+        this.resists = resists;
         this.failed = failed;
         this.stated = stated;
         this.effort = effort;
@@ -73,13 +80,14 @@ final class InferenceProgress implements InvariantSearchListener {
         stated.progress.at(done, total, task);
         if (spentSoFar.getAsLong() > effort / (lemmasGivenUp < SEVERAL ? SHARE_OF_LONG : SHARE_OF_TROUBLED)) {
             suspected.accept(Suspicion.LONG_INFERENCE);
+            pursued.filter(any -> !hasGivenUp).ifPresent(goal -> resists.accept(goal, proved));
         }
     }
 
     @Override
     public void pursues(ProofObligation obligation, LongSupplier spent) {
         spentSoFar = spent;
-        stated.soFar.pursue(obligation);
+        pursued = Optional.of(obligation);
         stated.progress.resisting(obligation.name(), () ->
                 (int) Math.max(0, 100 - 100 * spent.getAsLong() / Math.max(1, effort)));
     }
@@ -96,6 +104,7 @@ final class InferenceProgress implements InvariantSearchListener {
 
     @Override
     public void givesUp(InvariantSearch.FirstOpenGoal goal, InvariantSearch.StopReason reason) {
+        hasGivenUp = true;
         if (!stated.scheduler.isCancelled()) {
             failed.accept(goal, reason);
         }
@@ -116,7 +125,7 @@ final class InferenceProgress implements InvariantSearchListener {
             ProofObligation obligation,
             List<InvariantSearch.Invariant> invariants,
             List<InvariantSearch.GoodRoundLemma> steps) {
-        stated.soFar.close(obligation);
+
         open.removeIf(it -> it.name().equals(obligation.name()));
         tell(with(invariants, steps));
     }
@@ -128,7 +137,7 @@ final class InferenceProgress implements InvariantSearchListener {
                         .noneMatch(it -> it.isFoundation() || it.claim().equals(claim)))
                 .toList();
         closed.forEach(untold::remove);
-        stated.soFar.infer(lemmas);
+        proved = lemmas;
         if (!stated.scheduler.isCancelled()) {
             stated.progress.closed(closed, lemmas.statements(), lemmas.text(stated.protocol, stated.system));
         }

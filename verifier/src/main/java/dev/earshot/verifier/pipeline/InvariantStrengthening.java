@@ -2,7 +2,6 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.ClaimStatusTable;
-import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.attempts.Attempt;
@@ -53,12 +52,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     private final ObligationContext<P> stated;
     private final ObligationDecisions before;
     private final Predicate<RunSearches.Suspicion> findsRun;
-    private final GivenUp givenUp;
-
-    /** Is told of the first goal that the search gives up, after the author. */
-    interface GivenUp {
-        void accept(InvariantSearch.FirstOpenGoal open, Optional<Trace> step, String advice);
-    }
+    private final BiConsumer<ProofObligation, InferredLemmas> resists;
 
     /**
      * A search that has ended.
@@ -85,13 +79,16 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** @param findsRun searches a run against a claim for this reason; one ends the inference */
+    /**
+     * @param findsRun searches a run against a claim for this reason; one ends the inference
+     * @param resists is given the goal and the lemmas so far once the first pass takes long
+     */
     InvariantStrengthening(
             ObligationContext<P> stated,
             ObligationDecisions before,
             Predicate<RunSearches.Suspicion> findsRun,
-            GivenUp givenUp) {
-        this.givenUp = givenUp;
+            BiConsumer<ProofObligation, InferredLemmas> resists) {
+        this.resists = resists;
         this.findsRun = findsRun;
         this.stated = stated;
         this.before = before;
@@ -221,6 +218,11 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                         prover.cancel();
                     }
                 },
+                (goal, lemmas) -> {
+                    if (pass == InvariantSearch.Pass.BY_PHASES && !prover.isCancelled()) {
+                        resists.accept(goal, lemmas);
+                    }
+                },
                 failed);
         progress.tell(progress.with(List.of(), List.of()));
         Set<String> skipped = new HashSet<>(proved(decided));
@@ -276,10 +278,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {
-        Optional<Trace> step = OpenGoalExample.executed(stated, open);
-        String advice = advice(reason);
-        stated.progress.gaveUp(open.obligation().name(), step, advice);
-        givenUp.accept(open, step, advice);
+        stated.progress.gaveUp(open.obligation().name(), OpenGoalExample.executed(stated, open), advice(reason));
     }
 
     /** Promises no more than the search can do: it finds nothing about the state of which it cannot speak. */

@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.proof.ObligationDecisions;
 import dev.earshot.verifier.runs.RunSearches;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,15 @@ final class ProofAttempt<P extends RoundProcess<?, ?>> {
             earlyAdvice = Optional.empty();
         }
         proofs = better;
+    }
+
+    /** Replaces the decisions. The advice stays if the same obligations are open. */
+    void use(ObligationDecisions decisions) {
+        SystemProofs<P> revised = new SystemProofs<>(proofs.context(), decisions, proofs.openGoal(), proofs.notes());
+        if (!revised.unproved().equals(proofs.unproved())) {
+            earlyAdvice = Optional.empty();
+        }
+        proofs = revised;
     }
 
     FirstExploration<P> exploration() {

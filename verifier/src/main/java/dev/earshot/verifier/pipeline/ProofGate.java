@@ -6,7 +6,6 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.crosscheck.CheckResult;
 import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.RequiredCheck;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,11 +89,6 @@ final class ProofGate {
             throw new AssertionError("these cross-checks have no result: " + checks.missing());
         }
         return new FinalVerdicts(provisional, false);
-    }
-
-    /** The verdicts of a report that does not wait for the cross-checks, and so proves nothing. */
-    static FinalVerdicts beforeChecks(List<ClaimReport> provisional) {
-        return withheld(provisional, ReportNotes.NOT_CROSS_CHECKED);
     }
 
     private static FinalVerdicts withheld(List<ClaimReport> claims, String why) {

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 
 /**
  * The order in which a verification looks for proofs and for runs against the claims. {@link #run} has that order.
- * The smallest groups are explored first, and then {@link Speculation} runs the proofs beside the larger ones.
+ * The steps have rising cost, and each shows its answer as soon as it has one.
  *
- * <p>Each stage tests for itself whether it applies, and none gives a verdict. So a change of the order can cost time or
+ * <p>Each step tests for itself whether it applies, and none gives a verdict. So a change of the order can cost time or
  * lose a proof, but it cannot let a claim past a check. No attempt exists without its {@link FirstExploration}.
  *
  * @param <P> the processes
@@ -38,10 +38,11 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final ObligationContext<P> context;
 
     private final FirstRefutation refutation;
-    private final FirstAnswer<P> answer;
+    private final FirstOpenStep openStep;
+    private final ObligationProver prover;
 
     /** Generates the obligations, and reads the lemma file. */
-    ProofStages(ProofModel<P> model, CrossCheckRunner checks, ReportAssembler<P> reports) {
+    ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
         VerificationBackend.Setup setup = model.subject().setup();
         boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
         this.stated = model.withObligations();
@@ -50,33 +51,49 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
         this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
         this.refutation = new FirstRefutation(context);
-        this.answer = new FirstAnswer<>(context, (verdicts, notes) -> reports.ofUnfinished(model, verdicts, notes));
+        this.openStep = new FirstOpenStep(context);
+        this.prover = context.proofs(context.prover);
     }
 
-    /** What the author is told if the stages take long. */
-    FirstAnswer<P> firstAnswer() {
-        return answer;
-    }
-
-    /**
-     * Decides every obligation once, and then works on what is open until a stage settles it.
-     *
-     * @param interim is given the attempt after an inference that has failed, before the long searches for runs
-     */
-    ProofAttempt<P> run(Consumer<ProofAttempt<P>> interim) {
+    /** Takes the steps until one settles all claims. */
+    ProofAttempt<P> run() {
+        // 1. A glance for a run: most mistakes show among three processes.
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
-        ProofAttempt<P> attempt = during(Attempt.Stage.LEMMAS, () -> proveFromSavedLemmas(exploration))
-                .orElseGet(() -> proveFromStatedInvariants(exploration));
-        List<Consumer<ProofAttempt<P>>> whileOpen = List.of(
-                this::inferInvariants, this::adviseEarly, it -> reportEarly(it, interim), this::searchLongerRuns);
-        for (Consumer<ProofAttempt<P>> stage : whileOpen) {
+
+        // 2. Short proofs. A specification with all its invariants ends here.
+        Optional<ProofAttempt<P>> proved = during(Attempt.Stage.LEMMAS, () -> proveFromSavedLemmas(exploration))
+                .or(() -> proveShortly(exploration));
+        if (proved.isPresent()) {
+            return proved.get();
+        }
+
+        // 3. A small counterexample to induction.
+        if (!exploration.hasRefuted() && !context.options.quick()) {
+            openStep.showOfStatedInvariants(prover, mayInfer());
+        }
+
+        // 4. The cheap searches for runs, and further proofs of what no run breaks.
+        boolean expectsInference = searchCheapRuns(exploration);
+        ProofAttempt<P> attempt = decide(exploration, expectsInference);
+
+        // 5. Inference, or else advice, and then the long searches for runs.
+        List<Consumer<ProofAttempt<P>>> whileOpen =
+                List.of(this::inferInvariants, this::adviseEarly, this::searchLongerRuns);
+        for (Consumer<ProofAttempt<P>> step : whileOpen) {
             if (!attempt.isSettled()) {
-                stage.accept(attempt);
+                step.accept(attempt);
             }
         }
-        // after a proof of everything, the exploration goes on beside the cross-checks
-        if (!attempt.isSettled()) {
-            refutation.show(attempt.runs().broken());
+        refutation.show(attempt.runs().broken());
+
+        // 6. The long proofs that have waited for inference, and the bounded check. Proofs with lemmas have had both.
+        if (attempt.proofs().context().equals(context)) {
+            ObligationDecisions decisions = attempt.proofs().decisions();
+            attempt.use(prover.checked(
+                    expectsInference
+                            ? prover.withLongAttempts(
+                                    decisions, attempt.runs().broken().keySet())
+                            : decisions));
         }
         return attempt;
     }
@@ -93,7 +110,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             return false;
         }
         InvariantStrengthening<P> strengthening =
-                new InvariantStrengthening<>(stated, known.decisions(), any -> false, (open, step, advice) -> {});
+                new InvariantStrengthening<>(stated, known.decisions(), any -> false, (goal, lemmas) -> {});
         Optional<SystemProofs<P>> stronger =
                 during(Attempt.Stage.LEMMAS, () -> strengthening.searchedFor(known, goals));
         stronger.ifPresent(attempt::use);
@@ -117,67 +134,70 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             return Optional.empty();
         }
         return lemmaFile.provingAll(checks::startOnReading).map(proofs -> {
-            exploration.proofsAre(FirstExploration.ProofState.PROVED);
-            exploration.queue();
+            exploration.continueAsCrossCheck();
             ProofAttempt<P> attempt = new ProofAttempt<>(proofs, exploration, lemmaFile);
             settleByLemmas(attempt);
             return attempt;
         });
     }
 
+    /** The attempts are made beside a refutation too, since a proof of everything would then expose a fault. */
+    private Optional<ProofAttempt<P>> proveShortly(FirstExploration<P> exploration) {
+        if (context.options.quick() || !prover.hasShortProofs()) {
+            return Optional.empty();
+        }
+        return prover.attempt(() -> checks.startOnObligations(context), context::tellAll)
+                .filter(ObligationDecisions::areProved)
+                .map(decisions -> {
+                    exploration.continueAsCrossCheck();
+                    return new ProofAttempt<>(new SystemProofs<>(context, decisions), exploration, lemmaFile);
+                });
+    }
+
     /**
-     * Tries all proofs beside the first exploration; a specification with all its invariants ends here. Otherwise the
-     * cheap searches for runs follow.
+     * Looks for runs against the claims that have no short proof.
+     *
+     * @return whether inference is to follow
      */
-    private ProofAttempt<P> proveFromStatedInvariants(FirstExploration<P> exploration) {
-        Speculation.Result result =
-                new Speculation<>(context, exploration).prove(() -> checks.startOnObligations(context));
-        if (result instanceof Speculation.AllProved proved) {
-            ProofAttempt<P> attempt =
-                    new ProofAttempt<>(new SystemProofs<>(context, proved.decisions()), exploration, lemmaFile);
-            attempt.settle();
-            return attempt;
-        }
-        ObligationDecisions decisions = decideWithCheapSearches(result, exploration.await());
-        return new ProofAttempt<>(new SystemProofs<>(context, decisions), exploration, lemmaFile);
-    }
-
-    private ObligationDecisions decideWithCheapSearches(Speculation.Result result, RunSearches<P> runs) {
-        ObligationProver prover;
-        ObligationDecisions decisions;
-        if (result instanceof Speculation.SomeOpen open) {
-            // a claim that resists its proof is often false in a large group; the decisions assumed that it is not
+    private boolean searchCheapRuns(FirstExploration<P> exploration) {
+        checks.startOnObligations(context);
+        RunSearches<P> runs = exploration.await();
+        if (runs.broken().isEmpty()
+                && !context.options.quick()
+                && prover.firstRefuted(any -> true).isEmpty()) {
+            // a claim that resists its proof is often false in a large group
             runs.beforeLongProofs();
-            boolean stand = runs.broken().isEmpty();
-            prover = stand ? open.prover() : context.proofs(context.prover);
-            decisions = stand ? open.decisions() : decideAfterRuns(prover, runs);
-        } else if (result instanceof Speculation.Undecided undecided) {
-            prover = undecided.prover();
-            decisions = decideAfterRuns(prover, runs);
-        } else {
-            prover = context.proofs(context.prover);
-            // where the store made the exploration partial, the searches have begun anew, and lack the sampled run
-            if (runs.broken().isEmpty() && prover.refuted().isEmpty()) {
-                runs.beforeLongProofs();
-            }
-            decisions = decideAfterRuns(prover, runs);
         }
-        context.tellAll(decisions);
-        runs.afterProofs(decisions.failed(context.options), prover::remainder);
-        return decisions;
-    }
-
-    /** Looks for runs against the claims that small groups put in doubt, and tries the proofs that are still of use. */
-    private ObligationDecisions decideAfterRuns(ObligationProver prover, RunSearches<P> runs) {
         refutation.show(runs.minimised());
-        if (mayInfer() && (runs.hasRefutedGoal() || prover.refutesAny(ProofObligation::restsOnInvariants))) {
+        boolean lacksInvariants = mayInfer()
+                && (runs.hasRefutedGoal()
+                        || prover.firstRefuted(ProofObligation::restsOnInvariants)
+                                .isPresent());
+        if (lacksInvariants) {
             // a run makes most counterexamples to induction needless, and costs less than finding them all
             runs.expectInference(context.obligations, prover.refuted(this::isOfTermination));
             refutation.show(runs.minimised());
         }
         runs.afterBoundedCheck(context.obligations, prover.refuted(runs.broken().keySet()), prover::remainder);
         refutation.show(runs.minimised());
-        return prover.decide(runs.broken().keySet());
+        return lacksInvariants && runs.broken().isEmpty();
+    }
+
+    /** Decides every obligation. The bounded check waits unless all are proved, since inference may replace the proofs. */
+    private ProofAttempt<P> decide(FirstExploration<P> exploration, boolean expectsInference) {
+        RunSearches<P> runs = exploration.await();
+        ObligationDecisions provisional =
+                prover.decideProvisionally(runs.broken().keySet(), expectsInference);
+        context.tellAll(provisional);
+        ObligationDecisions decisions = provisional.areProved() ? prover.checked(provisional) : provisional;
+        ProofAttempt<P> attempt = new ProofAttempt<>(new SystemProofs<>(context, decisions), exploration, lemmaFile);
+        if (decisions.areProved()) {
+            exploration.storeIfComplete();
+            attempt.settle();
+        } else {
+            runs.afterProofs(decisions.failed(context.options), prover::remainder);
+        }
+        return attempt;
     }
 
     private boolean isOfTermination(ProofObligation obligation) {
@@ -191,7 +211,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             return;
         }
         InvariantStrengthening<P> strengthening = new InvariantStrengthening<>(
-                context, attempt.firstProofs().decisions(), attempt.runs()::refutesAfter, answer::afterFailedInference);
+                context, attempt.firstProofs().decisions(), attempt.runs()::refutesAfter, openStep::showOfInference);
         attempt.use(during(Attempt.Stage.LEMMAS, () -> strengthening.searched(lemmaFile)));
         attempt.runs().afterInference();
         if (attempt.proofs().isAllProved()) {
@@ -228,18 +248,13 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         return advice;
     }
 
-    /** After an inference that has failed, the report does not wait for the long searches, which seldom change it. */
-    private void reportEarly(ProofAttempt<P> attempt, Consumer<ProofAttempt<P>> interim) {
-        if (attempt.runs().isUndecided() && isForInference(attempt) && !context.scheduler.isCancelled()) {
-            answer.outdate();
-            interim.accept(attempt);
-        }
-    }
-
     /** The costly searches for runs against the open claims. A refutation is reported without inferred lemmas. */
     private void searchLongerRuns(ProofAttempt<P> attempt) {
         RunSearches<P> runs = attempt.runs();
         refutation.show(runs.minimised());
+        if (runs.isUndecided() && !context.scheduler.isCancelled()) {
+            context.progress.searchingLongRuns();
+        }
         runs.last(() -> false);
         attempt.note(runs.notes());
         if (!runs.broken().isEmpty()) {

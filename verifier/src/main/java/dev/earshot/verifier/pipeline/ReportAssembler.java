@@ -147,24 +147,6 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 Duration.ofNanos(System.nanoTime() - start));
     }
 
-    /** The report on a verification that goes on. It has no results of cross-checks, and asks no solver. */
-    Report ofUnfinished(ProofModel<P> model, FinalVerdicts verdicts, List<String> notes) {
-        return new Report(
-                protocol.name(),
-                className,
-                rounds(model.system()),
-                model.system().print(),
-                List.of(),
-                ClaimAccounting.claims(protocol, asked, verdicts.claims(), Optional.empty(), List.of()),
-                notes,
-                Report.Validation.NONE,
-                List.of(),
-                scheduler.stoppedByClock(),
-                environment(),
-                Optional.empty(),
-                Duration.ofNanos(System.nanoTime() - start));
-    }
-
     private List<Report.RoundReport> rounds(RoundSystem system) {
         return system.rounds().stream()
                 .map(round -> new Report.RoundReport(round.name(), ApiTypeFactory.place(className, round.where())))

@@ -12,7 +12,6 @@ import dev.earshot.verifier.crosscheck.CheckResults;
 import dev.earshot.verifier.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.crosscheck.ProofsToCheck;
 import dev.earshot.verifier.crosscheck.ReadProtocol;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
@@ -95,11 +94,8 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         CrossCheckRunner checks = new CrossCheckRunner(model.subject());
         try {
             // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
-            ProofStages<P> stages = new ProofStages<>(model, checks, reports);
-            if (!isPart && !setup.options().quick()) {
-                stages.firstAnswer().schedule();
-            }
-            ProofAttempt<P> attempt = stages.run(soFar -> tellInterim(model, soFar, checks, output));
+            ProofStages<P> stages = new ProofStages<>(model, checks);
+            ProofAttempt<P> attempt = stages.run();
 
             // 4. Derive a provisional verdict on each claim. Told results may need further invariants for that.
             ProvisionalVerdicts provisional = derived(attempt, checks, output);
@@ -111,7 +107,13 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 }
             }
             attempt.proofs().context().lemmas.traceUse(scheduler.attempts(), model.system());
-            return report(model, attempt, provisional, checks, List.of());
+
+            // 5. Complete the cross-checks, which have begun beside the proofs.
+            CheckResults checked = checks.await(toCheck(attempt, provisional));
+
+            // 6. Let PROVED through only if they allow it.
+            ProofGate.FinalVerdicts verdicts = ProofGate.admit(provisional.claims(), checked);
+            return reports.of(model, attempt, provisional, checked, verdicts);
         } catch (AssertionError error) {
             throw checks.causeOf(error);
         }
@@ -131,39 +133,6 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                                         attempt.proofs().context(),
                                         output.stream().findFirst(),
                                         ofLockstep));
-    }
-
-    /** The stages after the provisional verdicts. The checks that have ended before are not repeated. */
-    private Report report(
-            ProofModel<P> model,
-            ProofAttempt<P> attempt,
-            ProvisionalVerdicts provisional,
-            CrossCheckRunner checks,
-            List<String> notes) {
-        // 5. Complete the cross-checks, which have begun beside the proofs.
-        CheckResults checked = checks.await(toCheck(attempt, provisional));
-
-        // 6. Let PROVED through only if they allow it.
-        ProofGate.FinalVerdicts verdicts = ProofGate.admit(provisional.claims(), checked);
-        return reports.of(
-                model, attempt, provisional.with(provisional.claims(), ReportNotes.of(notes)), checked, verdicts);
-    }
-
-    /** Has a report ready for an interruption. A second solver would be asked twice, and a part has no reader. */
-    private void tellInterim(
-            ProofModel<P> model, ProofAttempt<P> attempt, CrossCheckRunner checks, List<OutputReading> output) {
-        if (isPart || setup.second().isPresent()) {
-            return;
-        }
-        Report report = report(
-                model,
-                attempt,
-                derived(attempt, checks, output),
-                checks,
-                List.of("the long searches for runs have not ended, and might still refute an open claim"));
-        if (!scheduler.isCancelled()) {
-            setup.progress().reportedSoFar(report);
-        }
     }
 
     /** Reads the code, and loads the solver meanwhile. */

@@ -9,9 +9,11 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,6 +27,12 @@ final class CounterexampleVerdicts {
     private final Function<ProofObligation, Optional<Counterexamples<?>>> executors;
     private final Culprits culprits;
     private final String className;
+
+    /** The first counterexample is shown at once, and again in the report. */
+    private final Memo<Counterexample, Shown> shown = new Memo<>(it -> judge(it.single(), it.composed(), it.refuted()));
+
+    private record Counterexample(
+            ProofObligation single, Optional<ComposedObligation> composed, Outcome.Refuted refuted) {}
 
     /**
      * A verdict, and the model that it shows.
@@ -47,6 +55,10 @@ final class CounterexampleVerdicts {
 
     /** @param composed the form of the obligation that the model refutes, unless that is the single round */
     Shown of(ProofObligation single, Optional<ComposedObligation> composed, Outcome.Refuted refuted) {
+        return shown.of(new Counterexample(single, composed, refuted));
+    }
+
+    private Shown judge(ProofObligation single, Optional<ComposedObligation> composed, Outcome.Refuted refuted) {
         Optional<Counterexamples<?>> executor = executors.apply(single);
         if (executor.isEmpty()) {
             return new Shown(unknown("the solver has a counterexample to what was inferred"), refuted);
@@ -64,14 +76,14 @@ final class CounterexampleVerdicts {
     /** The model lacks the fields outside the goal's cone, so one is searched that has all and that the code can follow. */
     private Shown ofPhase(Counterexamples<?> executor, ComposedObligation composed, Outcome.Refuted refuted) {
         Sequent sequent = Counterexamples.executable(composed);
-        SearchResult search = prover.refute(sequent, refuted.n());
-        for (int n = refuted.n() + 1; n <= LARGEST && search instanceof SearchResult.None; n++) {
-            search = prover.refute(sequent, n);
+        SearchResult search = search(sequent, refuted.n());
+        for (int n = refuted.n() + 1; n <= LARGEST && !(search instanceof SearchResult.Found); n++) {
+            search = search(sequent, n);
         }
         if (!(search instanceof SearchResult.Found)) {
             // its execution tells why the code does not follow
             sequent = composed.complete();
-            search = prover.refute(sequent, refuted.n());
+            search = search(sequent, refuted.n());
         }
         if (search instanceof SearchResult.Found found) {
             return new Shown(
@@ -82,6 +94,14 @@ final class CounterexampleVerdicts {
                 unknown("the solver has a counterexample for n=" + refuted.n()
                         + ", but found none with all fields that could be executed"),
                 refuted);
+    }
+
+    /** Small integers come first, since a guard against an overflow makes the others costly. */
+    private SearchResult search(Sequent sequent, int n) {
+        boolean hasGuard = LargeConstantSubstitutes.withoutFarBounds(sequent).isPresent();
+        return hasGuard && prover.illustrate(sequent, n) instanceof SearchResult.Found found
+                ? found
+                : prover.refute(sequent, n);
     }
 
     private Verdict executed(Function<Structure, Execution> execute, Structure model, Sequent refuted) {

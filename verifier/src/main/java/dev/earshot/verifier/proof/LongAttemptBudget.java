@@ -17,18 +17,28 @@ import java.util.concurrent.Future;
 final class LongAttemptBudget {
 
     private final List<Future<Map<ProofObligation, ObligationDecision>>> earlier;
+    private final boolean isPostponed;
     private int requests;
 
     /** What these tasks leave. They must have begun before it is asked. */
     LongAttemptBudget(List<Future<Map<ProofObligation, ObligationDecision>>> earlier) {
+        this(earlier, false);
+    }
+
+    /** @param isPostponed whether inference comes first, so that no obligation which it may help gets a long attempt */
+    LongAttemptBudget(List<Future<Map<ProofObligation, ObligationDecision>>> earlier, boolean isPostponed) {
+        this.isPostponed = isPostponed;
         this.earlier = List.copyOf(earlier);
     }
 
     /** Whether the obligation may have long attempts. Waits for the earlier claims. */
     boolean grants(ProofObligation obligation) {
         requests++;
-        return !obligation.restsOnInvariants()
-                || earlier.stream()
+        if (!obligation.restsOnInvariants()) {
+            return true;
+        }
+        return !isPostponed
+                && earlier.stream()
                         .flatMap(claim -> Workers.result(claim).entrySet().stream())
                         .noneMatch(each -> each.getKey().isFoundation()
                                 && each.getValue().outcome().orElse(null) instanceof Outcome.Unknown);

@@ -5,7 +5,7 @@ import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.ProofMemory;
 import dev.earshot.verifier.smt.Outcome;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,14 +29,21 @@ public final class LostProofs {
                 .collect(Collectors.toSet());
     }
 
-    /** Repeats the proofs that the open obligations had without lemmas, and tells whether the memory has gained one. */
+    /**
+     * Repeats the proofs that the open obligations had without lemmas, makes the long attempts that have waited for
+     * inference, and tells whether the memory has gained a proof.
+     */
     public boolean restoreFrom(ObligationDecisions before) {
         boolean hasGained = false;
-        for (ObligationDecision earlier : before.byObligation().values()) {
-            Optional<Sequent> lost =
-                    earlier.composed().map(ComposedObligation::sequent).or(earlier::shown);
-            if (earlier.isProved() && open.contains(earlier.report().name()) && lost.isPresent()) {
-                hasGained |= gains(lost.get());
+        for (Map.Entry<ProofObligation, ObligationDecision> each :
+                before.byObligation().entrySet()) {
+            ObligationDecision earlier = each.getValue();
+            if ((earlier.isProved() || earlier.resists())
+                    && open.contains(earlier.report().name())) {
+                hasGained |= gains(earlier.composed()
+                        .map(ComposedObligation::sequent)
+                        .or(earlier::shown)
+                        .orElseGet(() -> each.getKey().alternatives().get(0)));
             }
         }
         return hasGained;

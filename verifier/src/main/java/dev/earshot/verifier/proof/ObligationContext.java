@@ -53,10 +53,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
     public final Session session;
     public final List<ProofObligation> obligations;
 
-    /** The contexts with and without lemmas share it. */
-    public final ProofsSoFar soFar;
-
-    /** The refuted claims and decided obligations that were reported; a task may run again after a cancellation. */
+    /** The refuted claims and decided obligations that were reported; a task may run again. */
     private final Set<Object> reported = ConcurrentHashMap.newKeySet();
 
     private boolean hasToldAll;
@@ -85,7 +82,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
         this.progress = setup.progress();
         this.inference = setup.inference();
         this.lemmas = InferredLemmas.NONE;
-        this.soFar = new ProofsSoFar();
+
         this.culprits = new Culprits(read);
         Instances<P> made = Instances.of(protocol);
         this.instances = new Instances<>(values -> withReading(made.loader().load(values)), made.parameters());
@@ -109,7 +106,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
         this.culprits = stated.culprits;
         this.instances = stated.instances;
         this.lemmas = lemmas;
-        this.soFar = stated.soFar;
+
         this.system = lemmas.addedTo(stated.system);
         this.prover = scheduler.prover(options.proving());
         this.session = stated.session.about(system, prover);
@@ -196,8 +193,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 this::executor,
                 culprits,
                 protocol.type().getName(),
-                told,
-                soFar);
+                told);
     }
 
     /** Searches for runs of the system that have not begun, and end with the verification or once they are needless. */
@@ -215,14 +211,14 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
 
     /** Reports as progress that a run breaks the claim, once. */
     public void tellRefuted(String claim, Trace run) {
-        soFar.refute();
+
         if (reported.add(claim)) {
             progress.refuted(claim, run);
         }
     }
 
     private void tell(ProofObligation obligation, ObligationReport report) {
-        soFar.decided(obligation, report);
+
         if (reported.add(obligation)) {
             progress.decided(obligation.claim(), report);
         }

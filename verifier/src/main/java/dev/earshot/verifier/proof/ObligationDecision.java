@@ -54,6 +54,11 @@ public record ObligationDecision(
         return report.verdict().isGood();
     }
 
+    /** Whether the attempts at its own round have found neither a proof nor a counterexample. */
+    public boolean resists() {
+        return composed.isEmpty() && outcome.orElse(null) instanceof Outcome.Unknown;
+    }
+
     /** The verdict on a proved obligation of the system, which names the constraints. */
     public static Verdict.Proved proved(RoundSystem system) {
         return new Verdict.Proved(

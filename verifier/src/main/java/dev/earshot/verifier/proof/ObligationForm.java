@@ -1,5 +1,6 @@
 package dev.earshot.verifier.proof;
 
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
@@ -18,5 +19,10 @@ record ObligationForm(ProofObligation single, Optional<ComposedObligation> compo
 
     ProofObligation asked() {
         return composed.map(ComposedObligation::composed).orElse(single);
+    }
+
+    /** The sequent of a form with one alternative. */
+    Sequent sequent() {
+        return asked().alternatives().get(0);
     }
 }

@@ -7,12 +7,13 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
+import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.proof.ObligationDecision.InSmallGroups;
-import dev.earshot.verifier.session.BoundedObligationCheck;
+import dev.earshot.verifier.proof.ShortAttempts.ShortProof;
 import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.VerificationScheduler;
@@ -41,13 +42,24 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The tasks that decide obligations. After the {@link BoundedObligationCheck} each has a proof for all n, an executed counterexample
- * to induction, or neither.
+ * The tasks that decide obligations. Each gets a proof for all n, an executed counterexample to induction, or neither.
  *
  * <p>This class orders the tasks, shares the budgets, and passes over what a run makes needless. {@link
- * SingleObligationProver} searches each proof.
+ * ShortAttempts} settles most obligations, and {@link SingleObligationProver} searches the other proofs.
  */
 public final class ObligationProver {
+    /**
+     * One pass over the obligations.
+     *
+     * @param broken the claims that a run breaks
+     * @param kept the decisions of an earlier pass that stay
+     */
+    private record Pass(
+            Patience patience,
+            Set<String> broken,
+            boolean postponesLong,
+            Map<ProofObligation, ObligationDecision> kept) {}
+
     private final Session session;
     private final List<ProofObligation> obligations;
     private final Options options;
@@ -55,9 +67,9 @@ public final class ObligationProver {
     private final VerificationScheduler scheduler;
     private final CounterexampleVerdicts counterexamples;
     private final BiConsumer<ProofObligation, ObligationReport> told;
-    private final ProofsSoFar soFar;
+
     private final Remainder remainder;
-    private final BoundedObligationCheck boundedCheck;
+    private final ShortAttempts shortAttempts;
     private final StoredAttempts store;
     private final ObligationVerdicts verdicts;
     private final SingleObligationProver single;
@@ -71,7 +83,6 @@ public final class ObligationProver {
      * @param executors run the counterexamples; there is none for an obligation whose goal no code can evaluate
      * @param culprits which tell the part of a claim that is false
      * @param told is given each obligation as soon as it is decided
-     * @param soFar is kept up to date with the attempts and the counterexamples
      */
     public ObligationProver(
             Session session,
@@ -84,9 +95,7 @@ public final class ObligationProver {
             Function<ProofObligation, Optional<Counterexamples<?>>> executors,
             Culprits culprits,
             String className,
-            BiConsumer<ProofObligation, ObligationReport> told,
-            ProofsSoFar soFar) {
-        this.soFar = soFar;
+            BiConsumer<ProofObligation, ObligationReport> told) {
         this.session = session;
         this.obligations = obligations;
         this.options = options;
@@ -95,29 +104,26 @@ public final class ObligationProver {
         this.counterexamples = new CounterexampleVerdicts(prover, executors, culprits, className);
         this.told = told;
         this.remainder = new Remainder(session, scheduler.workers());
-        this.boundedCheck = new BoundedObligationCheck(
-                prover,
-                scheduler,
-                obligations,
-                session.composed(),
-                session.memory(),
-                session.groups().least(),
-                soFar::notInductive);
-        this.store = new StoredAttempts(session, options, results, boundedCheck);
+        this.shortAttempts = new ShortAttempts(session, prover, obligations, infers, options.quick());
+        this.store = new StoredAttempts(session, options, results, shortAttempts);
         this.verdicts = new ObligationVerdicts(session, className);
-        this.single = new SingleObligationProver(
-                session, prover, options, infers, boundedCheck, remainder, store, verdicts, counterexamples);
+        this.single =
+                new SingleObligationProver(session, prover, options, shortAttempts, store, verdicts, counterexamples);
     }
 
     /** By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. */
     public Map<ProofObligation, Integer> refuted() {
-        return boundedCheck.refuted(any -> true);
+        return refuted(any -> true);
     }
 
     /** The same for the wanted obligations. */
     public Map<ProofObligation, Integer> refuted(Predicate<ProofObligation> wanted) {
-        Map<ProofObligation, Integer> refuted = boundedCheck.refuted(wanted);
-        refuted.keySet().removeIf(wanted.negate());
+        Map<ProofObligation, Future<Optional<Outcome.Refuted>>> tasks = new LinkedHashMap<>();
+        unstored(wanted)
+                .forEach(each ->
+                        tasks.put(each, scheduler.first(each.name(), () -> shortAttempts.counterexample(each))));
+        Map<ProofObligation, Integer> refuted = new LinkedHashMap<>();
+        tasks.forEach((each, task) -> Workers.result(task).ifPresent(found -> refuted.put(each, found.n())));
         return refuted;
     }
 
@@ -126,9 +132,40 @@ public final class ObligationProver {
         return refuted(each -> refutedGoal(broken).isEmpty() || !isOfBroken(each, broken));
     }
 
-    /** Whether a wanted obligation has a counterexample. That is often known without a further search. */
-    public boolean refutesAny(Predicate<ProofObligation> wanted) {
-        return boundedCheck.refutesAny(wanted);
+    /** The first wanted obligation that has a counterexample. The later ones need not be tried for that. */
+    public Optional<ProofObligation> firstRefuted(Predicate<ProofObligation> wanted) {
+        return scheduler.findFirst(
+                unstored(wanted),
+                ProofObligation::name,
+                each -> shortAttempts.counterexample(each).isPresent());
+    }
+
+    /** The verdict on an obligation that has a counterexample, which is executed for that. */
+    public Verdict executed(ProofObligation refuted) {
+        return counterexamples
+                .of(
+                        refuted,
+                        shortAttempts.composed(refuted),
+                        shortAttempts.counterexample(refuted).orElseThrow())
+                .verdict();
+    }
+
+    /** Whether the store or a short attempt has a proof of each obligation that gets such an attempt. */
+    public boolean hasShortProofs() {
+        return scheduler
+                .findFirst(
+                        unstored(any -> true),
+                        ProofObligation::name,
+                        each -> shortAttempts.proof(each).isEmpty())
+                .isEmpty();
+    }
+
+    /** A stored proof has passed the bounded check, so its obligation needs no attempt. */
+    private List<ProofObligation> unstored(Predicate<ProofObligation> wanted) {
+        return obligations.stream()
+                .filter(wanted.and(ShortAttempts::appliesTo))
+                .filter(each -> store.provedForm(each, Patience.WHOLE).isEmpty())
+                .toList();
     }
 
     /** The claims that are proved without those that fail. */
@@ -140,40 +177,97 @@ public final class ObligationProver {
      * Decides the obligations as if no run broke a claim; empty if a small group refutes one.
      *
      * @param whenQueued runs once no further proof is needed
-     * @param ifProved is given the decisions if all are proved, before the last small groups are searched
+     * @param ifProved is given the decisions if all are proved, before the bounded check
      */
     public Optional<ObligationDecisions> attempt(Runnable whenQueued, Consumer<ObligationDecisions> ifProved) {
-        Set<ProofObligation> fresh = obligations.stream()
-                .filter(each -> store.provedForm(each, Patience.WHOLE).isEmpty())
-                .collect(Collectors.toSet());
-        if (!boundedCheck.passes(fresh::contains)) {
+        if (firstRefuted(any -> true).isPresent()) {
             return Optional.empty();
         }
-        Map<ProofObligation, ObligationDecision> decided = decide(Patience.WHOLE, Set.of(), whenQueued);
-        if (decided.values().stream().allMatch(ObligationDecision::isProved)) {
-            ifProved.accept(new ObligationDecisions(decided));
+        ObligationDecisions decided = decide(new Pass(Patience.WHOLE, Set.of(), false, Map.of()), whenQueued);
+        if (decided.areProved()) {
+            ifProved.accept(decided);
         }
-        if (!boundedCheck.refuted(fresh::contains).isEmpty()) {
-            return Optional.empty();
-        }
-        provisional.forEach((obligation, patience) -> {
-            long start = System.nanoTime()
-                    - Objects.requireNonNull(decided.get(obligation))
-                            .report()
-                            .time()
-                            .toNanos();
-            decided.put(obligation, single.prove(obligation, patience, new LongAttemptBudget(List.of()), start));
-        });
-        return Optional.of(new ObligationDecisions(decided));
+        return isOverruled(decided) ? Optional.empty() : Optional.of(confirmed(decided));
     }
 
     /** Decides the obligations, and passes over those that these refuted claims make needless. */
     public ObligationDecisions decide(Set<String> broken) {
+        return checked(decideProvisionally(broken, false));
+    }
+
+    /** The decisions after the bounded check of their short proofs, which are stored then. */
+    public ObligationDecisions checked(ObligationDecisions decisions) {
+        searchSmallGroups(decisions);
+        return confirmed(decisions);
+    }
+
+    private boolean isOverruled(ObligationDecisions decisions) {
+        searchSmallGroups(decisions);
+        return pending(decisions).stream()
+                .anyMatch(form -> shortAttempts.counterexample(form.single()).isPresent());
+    }
+
+    /** Goals with the same premises share a search, and so a task. */
+    private void searchSmallGroups(ObligationDecisions decisions) {
+        Map<List<Labelled>, List<ObligationForm>> alike = pending(decisions).stream()
+                .collect(Collectors.groupingBy(
+                        form -> form.sequent().hypotheses(), LinkedHashMap::new, Collectors.toList()));
+        List<Future<?>> tasks = new ArrayList<>();
+        for (List<ObligationForm> forms : alike.values()) {
+            String name =
+                    "small groups: " + forms.get(forms.size() - 1).single().name();
+            tasks.add(scheduler.first(
+                    name, () -> forms.stream().map(shortAttempts::small).toList()));
+        }
+        tasks.forEach(Workers::result);
+    }
+
+    private static List<ObligationForm> pending(ObligationDecisions decisions) {
+        return decisions.byObligation().entrySet().stream()
+                .filter(each -> each.getValue().smallGroups() == InSmallGroups.PENDING)
+                .map(each -> new ObligationForm(each.getKey(), each.getValue().composed()))
+                .toList();
+    }
+
+    private ObligationDecisions confirmed(ObligationDecisions decisions) {
+        Map<ProofObligation, ObligationDecision> decided = new LinkedHashMap<>(decisions.byObligation());
+        decided.replaceAll((obligation, decision) -> {
+            if (decision.smallGroups() != InSmallGroups.PENDING) {
+                return decision;
+            }
+            long start = System.nanoTime() - decision.report().time().toNanos();
+            Patience patience = Objects.requireNonNull(provisional.get(obligation));
+            return single.prove(obligation, patience, new LongAttemptBudget(List.of()), start);
+        });
+        return new ObligationDecisions(decided);
+    }
+
+    /**
+     * As {@link #decide}, but the short proofs are still to be {@linkplain #checked checked}. Until then no report takes them.
+     *
+     * @param postponesLong whether the long attempts wait for {@link #withLongAttempts}
+     */
+    public ObligationDecisions decideProvisionally(Set<String> broken, boolean postponesLong) {
+        return decide(new Pass(patience(broken), broken, postponesLong, Map.of()), () -> {});
+    }
+
+    /** Makes the long attempts that were postponed. The other decisions stay. */
+    public ObligationDecisions withLongAttempts(ObligationDecisions decisions, Set<String> broken) {
+        Map<ProofObligation, ObligationDecision> kept = new HashMap<>(decisions.byObligation());
+        return kept.entrySet()
+                        .removeIf(each -> each.getKey().restsOnInvariants()
+                                && each.getValue().resists())
+                ? decide(new Pass(patience(broken), broken, false, kept), () -> {})
+                : decisions;
+    }
+
+    /** A proof says little while something is false on which all claims rest. */
+    private Patience patience(Set<String> broken) {
         Map<ProofObligation, Integer> refuted = refuted(broken);
         boolean isShaken = obligations.stream()
                 .filter(ProofObligation::isFoundation)
                 .anyMatch(each -> broken.contains(each.claim()) || refuted.containsKey(each));
-        return new ObligationDecisions(decide(isShaken ? Patience.LITTLE : Patience.WHOLE, broken, () -> {}));
+        return isShaken ? Patience.LITTLE : Patience.WHOLE;
     }
 
     /**
@@ -205,8 +299,7 @@ public final class ObligationProver {
                 .map(claim -> "no proof was attempted, since it rests on \"" + claim.name() + "\", which a run breaks");
     }
 
-    private Map<ProofObligation, ObligationDecision> decide(
-            Patience patience, Set<String> broken, Runnable whenQueued) {
+    private ObligationDecisions decide(Pass pass, Runnable whenQueued) {
         List<Future<Map<ProofObligation, ObligationDecision>>> tasks = new ArrayList<>();
         List<Future<Map<ProofObligation, ObligationDecision>>> foundations = new ArrayList<>();
         obligations.stream()
@@ -217,9 +310,9 @@ public final class ObligationProver {
                 .sorted(Comparator.comparing((List<ProofObligation> sharing) -> !isFoundation(sharing))
                         .thenComparingInt(sharing -> -sharing.size()))
                 .forEach(sharing -> {
-                    LongAttemptBudget budget = new LongAttemptBudget(foundations);
+                    LongAttemptBudget budget = new LongAttemptBudget(foundations, pass.postponesLong());
                     Future<Map<ProofObligation, ObligationDecision>> task =
-                            scheduler.first(budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, broken));
+                            scheduler.first(budgetOf(sharing.get(0)), () -> inTurn(sharing, pass, budget));
                     tasks.add(task);
                     if (isFoundation(sharing)) {
                         foundations.add(task);
@@ -229,7 +322,7 @@ public final class ObligationProver {
         Map<ProofObligation, ObligationDecision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
         tasks.forEach(task -> decided.putAll(Workers.result(task)));
-        return decided;
+        return new ObligationDecisions(decided);
     }
 
     private static boolean isFoundation(List<ProofObligation> sharing) {
@@ -243,12 +336,15 @@ public final class ObligationProver {
 
     /** Decides obligations that share a budget. One that stays open has used it up: the claim cannot be proved. */
     private Map<ProofObligation, ObligationDecision> inTurn(
-            List<ProofObligation> sharing, Patience patience, LongAttemptBudget budget, Set<String> broken) {
+            List<ProofObligation> sharing, Pass pass, LongAttemptBudget budget) {
         Map<ProofObligation, ObligationDecision> decided = new HashMap<>();
-        Patience left = patience;
+        Patience left = pass.patience();
         for (ProofObligation obligation : sharing) {
-            soFar.begin(obligation);
-            ObligationDecision decision = decide(obligation, left, budget, broken);
+
+            ObligationDecision decision = pass.kept().get(obligation);
+            if (decision == null) {
+                decision = decide(obligation, left, budget, pass.broken());
+            }
             if (decision.report().verdict() instanceof Verdict.Unknown unknown
                     && !unknown.leaf().isEmpty()) {
                 left = Patience.GLANCE;
@@ -256,7 +352,7 @@ public final class ObligationProver {
             if (!session.isCancelled()) {
                 told.accept(obligation, decision.report());
             }
-            soFar.end(obligation);
+
             decided.put(obligation, decision);
         }
         return decided;
@@ -264,7 +360,7 @@ public final class ObligationProver {
 
     private ObligationDecision decide(
             ProofObligation obligation, Patience patience, LongAttemptBudget budget, Set<String> broken) {
-        long start = System.nanoTime() - boundedCheck.nanos(obligation);
+        long start = System.nanoTime() - shortAttempts.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = verdicts.report(
                     obligation, ObligationVerdicts.unknown(verdicts.unread(obligation)), 0, start, false);
@@ -282,21 +378,23 @@ public final class ObligationProver {
         if (known.isPresent()) {
             return known.get();
         }
-        Optional<Outcome.Proved> unchecked = boundedCheck.unchecked(obligation);
+        Optional<ShortProof> unchecked = shortAttempts.proof(obligation);
         if (unchecked.isPresent()) {
             provisional.put(obligation, patience);
-            Outcome outcome = unchecked.get();
+            ObligationForm form = unchecked.get().form();
+            Outcome outcome = unchecked.get().outcome();
             return new ObligationDecision(
                     verdicts.report(
                             obligation,
-                            verdicts.verdictIfPossible(obligation, outcome),
+                            verdicts.verdictIfPossible(form.asked(), outcome),
                             outcome.effort(),
                             start,
                             false),
                     Optional.of(obligation.alternatives().get(0)),
                     Optional.of(outcome),
                     false,
-                    InSmallGroups.PENDING);
+                    InSmallGroups.PENDING,
+                    form.composed());
         }
         return options.quick()
                 ? passOver(obligation, "a quick check only searches for counterexamples", false, start)
@@ -310,7 +408,7 @@ public final class ObligationProver {
      */
     private Optional<ObligationDecision> besideRefutedGoal(ProofObligation obligation, Set<String> broken, long start) {
         Optional<String> goal = refutedGoal(broken).filter(any -> !options.quick());
-        Optional<ComposedObligation> composed = goal.flatMap(any -> boundedCheck.composed(obligation));
+        Optional<ComposedObligation> composed = goal.flatMap(any -> shortAttempts.composed(obligation));
         if (composed.isEmpty()) {
             return Optional.empty();
         }
@@ -324,26 +422,23 @@ public final class ObligationProver {
                     true,
                     InSmallGroups.NOT_APPLICABLE));
         }
-        return boundedCheck
-                .small(composed.get().composed())
-                .flatMap(SmallGroups::refuted)
-                .map(found -> {
-                    Verdict verdict = ObligationVerdicts.unknown("the solver's counterexample for n=" + found.n()
-                            + " was not executed, since a run breaks \"" + goal.orElseThrow() + "\"");
-                    return new ObligationDecision(
-                            verdicts.report(obligation, verdict, found.effort(), start, false),
-                            Optional.empty(),
-                            Optional.of(found),
-                            false,
-                            InSmallGroups.REFUTED,
-                            composed);
-                });
+        return shortAttempts.counterexample(obligation).map(found -> {
+            Verdict verdict = ObligationVerdicts.unknown("the solver's counterexample for n=" + found.n()
+                    + " was not executed, since a run breaks \"" + goal.orElseThrow() + "\"");
+            return new ObligationDecision(
+                    verdicts.report(obligation, verdict, found.effort(), start, false),
+                    Optional.empty(),
+                    Optional.of(found),
+                    false,
+                    InSmallGroups.REFUTED,
+                    composed);
+        });
     }
 
     /** Tries no proof, and shows a small counterexample if there is one. */
     private ObligationDecision passOver(ProofObligation obligation, String why, boolean isNeedless, long start) {
-        ObligationForm form = new ObligationForm(obligation, boundedCheck.composed(obligation));
-        Optional<SmallGroups> small = boundedCheck.small(form.asked());
+        ObligationForm form = shortAttempts.lastForm(obligation);
+        Optional<SmallGroups> small = shortAttempts.small(form);
         Optional<Shown> refuted = small.flatMap(SmallGroups::refuted)
                 .map(found -> counterexamples.of(obligation, form.composed(), found));
         Verdict verdict = refuted.map(Shown::verdict)

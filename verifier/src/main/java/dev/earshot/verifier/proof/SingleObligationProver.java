@@ -7,9 +7,8 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.proof.ObligationDecision.InSmallGroups;
-import dev.earshot.verifier.session.BoundedObligationCheck;
+import dev.earshot.verifier.proof.ShortAttempts.ShortProof;
 import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
@@ -31,30 +30,26 @@ final class SingleObligationProver {
     private final Session session;
     private final Prover prover;
     private final int nCheck;
-    private final boolean infers;
-    private final BoundedObligationCheck boundedCheck;
-    private final Remainder remainder;
+
+    private final ShortAttempts shortAttempts;
     private final StoredAttempts store;
     private final ObligationVerdicts verdicts;
     private final CounterexampleVerdicts counterexamples;
 
-    /** @param infers whether the verification infers the invariants that open obligations lack */
     SingleObligationProver(
             Session session,
             Prover prover,
             Options options,
-            boolean infers,
-            BoundedObligationCheck boundedCheck,
-            Remainder remainder,
+            ShortAttempts shortAttempts,
             StoredAttempts store,
             ObligationVerdicts verdicts,
             CounterexampleVerdicts counterexamples) {
         this.session = session;
         this.prover = prover;
         this.nCheck = options.proving().nCheck();
-        this.infers = infers;
-        this.boundedCheck = boundedCheck;
-        this.remainder = remainder;
+
+        this.shortAttempts = shortAttempts;
+
         this.store = store;
         this.verdicts = verdicts;
         this.counterexamples = counterexamples;
@@ -62,26 +57,29 @@ final class SingleObligationProver {
 
     /** Tries the obligation's own round, and then, where that has not settled it, its composed form. */
     ObligationDecision prove(ProofObligation obligation, Patience patience, LongAttemptBudget budget, long start) {
-        Optional<ObligationDecision> remembered = session.memory().isEmpty()
-                ? Optional.empty()
-                : fromMemory(new ObligationForm(obligation), patience, budget, start)
-                        .or(() -> ObligationForm.composed(obligation, session)
-                                .flatMap(form -> fromMemory(form, patience, budget, start)));
-        if (remembered.isPresent()) {
-            return remembered.get();
+        Optional<ShortProof> inferred = shortAttempts
+                .inferred(obligation)
+                .filter(it -> shortAttempts
+                        .small(it.form())
+                        .flatMap(SmallGroups::refuted)
+                        .isEmpty());
+        if (inferred.isPresent()) {
+            Outcome proof = inferred.get().outcome();
+            Attempt attempt = new Attempt(proof, 0, proof.effort(), false);
+            return decision(inferred.get().form(), attempt, patience, budget, budget.requests(), start);
         }
-        if (boundedCheck.composed(obligation).isPresent()) {
+        if (shortAttempts.composed(obligation).isPresent()) {
             return proveComposed(obligation, patience, budget, start);
         }
         ObligationForm own = new ObligationForm(obligation);
-        Memo<ObligationForm, Outcome> briefly = new Memo<>(form -> briefly(form.asked()));
+        Memo<ObligationForm, Outcome> briefly = new Memo<>(this::briefly);
         BooleanSupplier isComposedEasily = () -> ObligationForm.composed(obligation, session)
                 .filter(form -> briefly.of(form) instanceof Outcome.Proved)
                 .isPresent();
         int requests = budget.requests();
         Attempt attempt = attempt(own, patience, budget, () -> !isComposedEasily.getAsBoolean());
         // the attempt has searched larger groups
-        if (boundedCheck.composed(obligation).isPresent()) {
+        if (shortAttempts.composed(obligation).isPresent()) {
             return proveComposed(obligation, patience, budget, start);
         }
         if (attempt.outcome() instanceof Outcome.Unknown && !attempt.isRecalled() && isComposedEasily.getAsBoolean()) {
@@ -98,7 +96,7 @@ final class SingleObligationProver {
             ObligationForm form, Patience patience, LongAttemptBudget budget, long start) {
         ProofObligation obligation = form.single();
         return store.proof(form.asked(), patience)
-                .filter(proof -> isPure(form) && (!proof.isLong() || grants(budget, form)))
+                .filter(proof -> !proof.isLong() || grants(budget, form))
                 .map(proof -> new ObligationDecision(
                         verdicts.report(obligation, verdicts.proved(), proof.effort(), start, true),
                         Optional.of(obligation.alternatives().get(proof.alternative())),
@@ -106,19 +104,6 @@ final class SingleObligationProver {
                         false,
                         proof.hasGap() ? InSmallGroups.HOLDS_WHERE_SEARCHED : InSmallGroups.HOLDS,
                         form.composed()));
-    }
-
-    /** The proof that the search for invariants has found from fewer hypotheses, unless a small group refutes the form. */
-    private Optional<ObligationDecision> fromMemory(
-            ObligationForm form, Patience patience, LongAttemptBudget budget, long start) {
-        ProofObligation asked = form.asked();
-        return Optional.of(asked.alternatives())
-                .filter(alternatives -> alternatives.size() == 1 && asked.kind() != Obligation.Kind.POSSIBLE)
-                .flatMap(alternatives -> session.memory().recalled(alternatives.get(0)))
-                .filter(any ->
-                        boundedCheck.small(asked).flatMap(SmallGroups::refuted).isEmpty())
-                .map(proof -> new Attempt(proof, 0, proof.effort(), false))
-                .map(attempt -> decision(form, attempt, patience, budget, budget.requests(), start));
     }
 
     private ObligationDecision proveComposed(
@@ -129,11 +114,11 @@ final class SingleObligationProver {
     }
 
     /** The short attempts at a proof. A counterexample in a small group overrules their proof. */
-    private Outcome briefly(ProofObligation asked) {
-        Outcome outcome = ProofSearch.Goal.briefly(prover, asked.alternatives().get(0));
+    private Outcome briefly(ObligationForm form) {
+        Outcome outcome = ProofSearch.Goal.briefly(prover, form.sequent());
         return outcome instanceof Outcome.Proved
-                ? boundedCheck
-                        .small(asked)
+                ? shortAttempts
+                        .small(form)
                         .flatMap(SmallGroups::refuted)
                         .map(Outcome.class::cast)
                         .orElse(outcome)
@@ -153,8 +138,8 @@ final class SingleObligationProver {
     private Attempt attempt(
             ObligationForm form, Patience patience, LongAttemptBudget budget, BooleanSupplier needsLong) {
         ProofObligation asked = form.asked();
-        Optional<SmallGroups> small = boundedCheck.small(asked);
-        Optional<StoredAttempts.Unproved> before = failures(form, patience)
+        Optional<SmallGroups> small = shortAttempts.small(form);
+        Optional<StoredAttempts.Unproved> before = store.failures(form, patience)
                 .flatMap(TaskResultCache.Entry::find)
                 .filter(it -> it.text().equals(StoredAttempts.text(asked)) && it.wasGranted() == grants(budget, form));
         if (before.isPresent()) {
@@ -166,12 +151,9 @@ final class SingleObligationProver {
         for (Sequent sequent : asked.alternatives()) {
             if (small.isEmpty()) {
                 outcome = session.prove(sequent);
-            } else if (!isPure(form)) {
-                outcome = session.prove(small.get(), patience);
-            } else if (isLeftToInference(form)) {
-                outcome = boundedCheck.proveBeforeCutting(asked);
+
             } else {
-                outcome = boundedCheck.prove(asked, patience, () -> needsLong.getAsBoolean() && grants(budget, form));
+                outcome = shortAttempts.prove(form, patience, () -> needsLong.getAsBoolean() && grants(budget, form));
             }
             effort += outcome.effort();
             if (outcome instanceof Outcome.Proved && isOfNoGroup(asked, sequent)) {
@@ -205,20 +187,20 @@ final class SingleObligationProver {
         } else {
             verdict = verdicts.verdictIfPossible(asked, outcome);
         }
-        InSmallGroups bounded = inSmallGroups(boundedCheck.small(asked));
+        InSmallGroups bounded = inSmallGroups(shortAttempts.small(form));
         boolean hasGap = bounded == InSmallGroups.HOLDS_WHERE_SEARCHED;
         if (session.isCancelled()) {
             verdict = verdict.isGood()
                     ? ObligationVerdicts.unknown("cancelled, perhaps before the premises were known to be possible")
                     : verdict;
-        } else if (verdict.isGood() && isPure(form)) {
+        } else if (verdict.isGood()) {
             store.keep(
                     asked,
                     patience,
                     new TaskResultCache.Proof(
                             attempt.effort(), attempt.alternative(), budget.requests() > requests, hasGap));
         } else if (outcome instanceof Outcome.Unknown open && !attempt.isRecalled()) {
-            failures(form, patience)
+            store.failures(form, patience)
                     .filter(TaskResultCache.Entry::isStored)
                     .ifPresent(it -> it.keep(
                             new StoredAttempts.Unproved(open, StoredAttempts.text(asked), grants(budget, form))));
@@ -234,22 +216,8 @@ final class SingleObligationProver {
                 form.composed());
     }
 
-    private Optional<TaskResultCache.Entry<StoredAttempts.Unproved>> failures(ObligationForm form, Patience patience) {
-        return isPure(form) ? store.failures(form, patience) : Optional.empty();
-    }
-
     private boolean grants(LongAttemptBudget budget, ObligationForm form) {
-        return budget.grants(form.asked()) && !isLeftToInference(form);
-    }
-
-    /** Inference cuts a composed form that resists the cheap attempts, which costs less than the others. */
-    private boolean isLeftToInference(ObligationForm form) {
-        return infers && form.composed().isPresent();
-    }
-
-    /** What is proved without a failing invariant depends on more than this obligation. */
-    private boolean isPure(ObligationForm form) {
-        return !remainder.hasProved(form.asked().alternatives().get(0));
+        return budget.grants(form.asked()) && !shortAttempts.isLeftToInference(form);
     }
 
     InSmallGroups inSmallGroups(Optional<SmallGroups> search) {

@@ -2,7 +2,6 @@ package dev.earshot.verifier.proof;
 
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.BoundedObligationCheck;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
@@ -26,14 +25,14 @@ final class StoredAttempts {
     private final Session session;
     private final Options options;
     private final TaskResultCache results;
-    private final BoundedObligationCheck boundedCheck;
+    private final ShortAttempts shortAttempts;
     private final Memo<Map.Entry<ProofObligation, Patience>, TaskResultCache.Entry<TaskResultCache.Proof>> entries;
 
-    StoredAttempts(Session session, Options options, TaskResultCache results, BoundedObligationCheck boundedCheck) {
+    StoredAttempts(Session session, Options options, TaskResultCache results, ShortAttempts shortAttempts) {
         this.session = session;
         this.options = options;
         this.results = results;
-        this.boundedCheck = boundedCheck;
+        this.shortAttempts = shortAttempts;
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }
 
@@ -62,8 +61,8 @@ final class StoredAttempts {
     /** The entry that says that all attempts at this form, and the short ones at the composed form, have failed. */
     Optional<TaskResultCache.Entry<Unproved>> failures(ObligationForm form, Patience patience) {
         ProofObligation asked = form.asked();
-        return boundedCheck
-                .small(asked)
+        return shortAttempts
+                .small(form)
                 .filter(it -> it.refuted().isEmpty())
                 .map(any -> results.of(
                         Unproved.class,
@@ -71,7 +70,6 @@ final class StoredAttempts {
                         () -> List.of(
                                 asked.alternatives(),
                                 session.composed().sequent(form.single()),
-                                boundedCheck.searchedWith(asked),
                                 options.proving(),
                                 patience)));
     }

@@ -10,7 +10,6 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.launch.LauncherScript;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -129,8 +128,6 @@ final class Explanation {
     static List<ObligationReport> open(ClaimReport claim) {
         return claim.obligations().stream()
                 .filter(each -> !each.verdict().isGood())
-                .filter(each -> !(each.verdict() instanceof Verdict.Unknown unknown
-                        && unknown.why().equals(ReportNotes.NOT_CROSS_CHECKED)))
                 .sorted(Comparator.comparing(each -> !each.verdict().equals(claim.verdict())))
                 .toList();
     }

@@ -23,7 +23,7 @@ public final class Memo<K, V> {
     }
 
     /** Whether the question has been asked. */
-    boolean has(K question) {
+    public boolean has(K question) {
         return known.containsKey(question);
     }
 

@@ -1,20 +1,13 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -22,6 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Finds the claims that can be proved without the failing invariants. It drops further invariants until the remaining
  * ones are inductive. No run breaks a claim that is proved from these, so no counterexample search is needed for it.
+ * Its proofs only steer those searches, so they get a short attempt, and no bounded check.
  *
  * @hidden
  */
@@ -49,42 +43,18 @@ public final class Remainder {
         Set<String> gone = failing;
         while (left.removeAll(gone)) {
             RoundSystem fewer = session.model().withInvariants(left);
-            List<ProofObligation> obligations = new ArrayList<>(Obligations.of(fewer));
+            List<ProofObligation> obligations = Obligations.of(fewer);
             if (obligations.stream()
                     .anyMatch(each -> each.isFoundation() && each.alternatives().size() != 1)) {
                 return Set.of();
             }
-            Map<ProofObligation, SmallGroups> small = session.screened(workers, obligations);
-            composeRefuted(new ComposedObligations(fewer), obligations, small);
-            gone = claims(obligations, each -> small.get(each).refuted().isPresent());
+            Set<ProofObligation> proved = proved(obligations, new ComposedObligations(fewer));
+            gone = claims(obligations, each -> !proved.contains(each));
             if (gone.isEmpty()) {
-                Map<ProofObligation, Outcome.Proved> proved = proved(obligations, small);
-                gone = claims(obligations, each -> !proved.containsKey(each));
-                if (gone.isEmpty()) {
-                    proved.forEach((obligation, outcome) ->
-                            session.remember(obligation.alternatives().get(0), outcome));
-                    return claims(obligations, proved.keySet());
-                }
+                return claims(obligations, proved);
             }
         }
         return Set.of();
-    }
-
-    /** Replaces each obligation that is false of its own round by its composed form, and searches that. */
-    private void composeRefuted(
-            ComposedObligations composed, List<ProofObligation> obligations, Map<ProofObligation, SmallGroups> small) {
-        obligations.replaceAll(
-                each -> small.containsKey(each) && small.get(each).refuted().isPresent()
-                        ? composed.of(each).map(ComposedObligation::composed).orElse(each)
-                        : each);
-        small.putAll(session.screened(
-                workers,
-                obligations.stream().filter(each -> !small.containsKey(each)).toList()));
-    }
-
-    /** Whether the session has a proof of the sequent from an earlier call of {@link #claims}. */
-    public boolean hasProved(Sequent sequent) {
-        return session.remembered(sequent).isPresent();
     }
 
     /** The claims that every other rests on and of which some obligation is as told. */
@@ -95,23 +65,23 @@ public final class Remainder {
                 .collect(Collectors.toSet());
     }
 
-    private Map<ProofObligation, Outcome.Proved> proved(
-            List<ProofObligation> obligations, Map<ProofObligation, SmallGroups> small) {
-        List<ProofObligation> open = obligations.stream()
-                .filter(each ->
-                        small.containsKey(each) && small.get(each).refuted().isEmpty())
-                .toList();
-        List<Outcome> outcomes = workers.all(
-                open,
-                each -> "without what fails: " + each.name(),
-                each -> session.prove(small.get(each), Patience.LITTLE));
-        Map<ProofObligation, Outcome.Proved> proved = new LinkedHashMap<>();
-        for (int i = 0; i < open.size(); i++) {
-            if (outcomes.get(i) instanceof Outcome.Proved outcome) {
-                proved.put(open.get(i), outcome);
-            }
-        }
-        return proved;
+    private Set<ProofObligation> proved(List<ProofObligation> obligations, ComposedObligations composed) {
+        return workers
+                .all(
+                        obligations,
+                        each -> "without what fails: " + each.name(),
+                        each -> Optional.of(each).filter(it -> isProved(it, composed)))
+                .stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isProved(ProofObligation obligation, ComposedObligations composed) {
+        return obligation.alternatives().size() == 1
+                && (session.provesShortly(obligation.alternatives().get(0))
+                        || composed.of(obligation)
+                                .filter(it -> session.provesShortly(it.sequent()))
+                                .isPresent());
     }
 
     /** The claims of which all obligations are proved. */

@@ -12,17 +12,16 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -47,8 +46,6 @@ public final class Session {
     private final SmallestGroups groups;
     private final ProofMemory memory;
     private final ComposedObligations composed;
-    /** By what is claimed. */
-    private final Map<Term, List<Known>> known = new HashMap<>();
 
     private final Memo<List<Labelled>, Possibility> possible = new Memo<>(this::findPossible);
     private final Memo<List<Labelled>, Boolean> contradictory = new Memo<>(this::isContradictory);
@@ -236,31 +233,14 @@ public final class Session {
         return new Branches(prover, system, groups, largest);
     }
 
-    /**
-     * Decides a sequent whose small groups were searched. Their counterexample takes precedence over any earlier proof.
-     * Otherwise the result is a remembered proof, or that of a new attempt.
-     */
+    /** Decides a sequent whose small groups were searched. Their counterexample takes precedence over any proof. */
     public Outcome prove(SmallGroups small, Patience patience) {
-        Optional<Outcome.Proved> remembered =
-                small.refuted().isPresent() ? Optional.empty() : remembered(small.sequent());
-        return remembered.isPresent() ? remembered.get() : prover.prove(small, patience);
+        return prover.prove(small, patience);
     }
 
-    /** A proof from some premises, reusable for any superset of them. */
-    private record Known(Set<Labelled> premises, Outcome.Proved outcome) {}
-
-    /** Remembers a proof. Call this only while no query runs, so that answers do not depend on thread order. */
-    void remember(Sequent sequent, Outcome.Proved outcome) {
-        known.computeIfAbsent(sequent.goal().formula(), goal -> new ArrayList<>())
-                .add(new Known(Set.copyOf(sequent.hypotheses()), outcome));
-    }
-
-    /** A proof that was remembered, and needs no other premises than these. */
-    Optional<Outcome.Proved> remembered(Sequent sequent) {
-        return known.getOrDefault(sequent.goal().formula(), List.of()).stream()
-                .filter(each -> sequent.hypotheses().containsAll(each.premises()))
-                .map(Known::outcome)
-                .findFirst();
+    /** Whether the opening strategies prove the sequent. No group is searched. */
+    boolean provesShortly(Sequent sequent) {
+        return new ProofSearch.Goal(prover, sequent).glance().isPresent();
     }
 
     /** Decides a sequent without prior results. */
@@ -332,7 +312,9 @@ public final class Session {
     }
 
     private boolean isContradictory(List<Labelled> premises) {
-        return prover.contradictory("premises", withFirstProcesses(premises));
+        // a witness costs far less than failing to prove a contradiction
+        return !prover.hasWitnessWithinBounds(premises, groups.least())
+                && prover.contradictory("premises", withFirstProcesses(premises));
     }
 
     private Possibility findPossible(List<Labelled> premises) {

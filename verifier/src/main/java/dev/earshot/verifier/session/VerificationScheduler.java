@@ -5,15 +5,17 @@ import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,7 +31,7 @@ public final class VerificationScheduler implements AutoCloseable {
     private final Workers.Told told;
     private final AttemptTrace attempts;
     private final List<Prover> provers = new ArrayList<>();
-    private final CountDownLatch cancelled = new CountDownLatch(1);
+    private final AtomicBoolean cancelled = new AtomicBoolean();
     private final EffortMeter meter = new EffortMeter();
     private final AtomicInteger known = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
@@ -42,7 +44,7 @@ public final class VerificationScheduler implements AutoCloseable {
     /** The same, for a verification whose attempts are traced. */
     @SuppressWarnings("exports")
     public VerificationScheduler(int threads, Workers.Told told, AttemptTrace attempts) {
-        this.attempts = attempts.cancelledBy(() -> cancelled.getCount() == 0);
+        this.attempts = attempts.cancelledBy(cancelled::get);
         this.workers = new Workers(threads, told);
         this.told = told;
     }
@@ -87,18 +89,16 @@ public final class VerificationScheduler implements AutoCloseable {
         workers.queue(task, Workers.Rank.LATER);
     }
 
-    /** Gives the task a thread of its own if it has not begun after this time, since it may cancel those before it. */
-    public void atTheLatest(Duration delay, FutureTask<?> task) {
-        Workers.daemon(() -> {
-                    try {
-                        if (!cancelled.await(delay.toMillis(), TimeUnit.MILLISECONDS)) {
-                            task.run();
-                        }
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                })
-                .start();
+    /** The first item that passes a costly test. The tests run side by side, and none begins after an earlier one has passed. */
+    public <T> Optional<T> findFirst(List<T> items, Function<T, String> name, Predicate<T> test) {
+        AtomicInteger found = new AtomicInteger(items.size());
+        List<Future<Integer>> tasks = IntStream.range(0, items.size())
+                .mapToObj(i -> first(
+                        name.apply(items.get(i)),
+                        () -> i < found.get() && test.test(items.get(i)) ? found.accumulateAndGet(i, Math::min) : i))
+                .toList();
+        tasks.forEach(Workers::result);
+        return items.stream().skip(found.get()).findFirst();
     }
 
     /** A prover that is cancelled with the verification, and whose effort the {@link #meter} counts. */
@@ -152,7 +152,7 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** Makes running and later tasks end soon; callable from any thread. */
     public void cancel() {
-        cancelled.countDown();
+        cancelled.set(true);
         synchronized (provers) {
             provers.forEach(Prover::cancel);
         }
@@ -160,7 +160,7 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** Whether results may be incomplete. */
     public boolean isCancelled() {
-        return cancelled.getCount() == 0;
+        return cancelled.get();
     }
 
     @Override

@@ -102,8 +102,22 @@ final class FiniteSolver {
      * those, the ranges are narrow, and the search is much cheaper.
      */
     Optional<SearchResult> refuteWithinBounds(Sequent sequent, int n, long units) {
+        return withinBounds(sequent, small -> refute(small, n, units));
+    }
+
+    /** As {@link #refuteLikelyValid}, but tries the integers near large bounds only if the small ones give no structure. */
+    SearchResult refuteAmongSmallFirst(Sequent sequent, int n, long units, long ifHard) {
+        Optional<SearchResult> amongSmall = withinBounds(sequent, small -> refuteLikelyValid(small, n, units, ifHard));
+        return amongSmall
+                .filter(it -> it instanceof SearchResult.Found || isHard(it, units))
+                .orElseGet(() -> refuteLikelyValid(sequent, n, units, ifHard)
+                        .after(amongSmall.map(SearchResult::effort).orElse(0L)));
+    }
+
+    private static Optional<SearchResult> withinBounds(
+            Sequent sequent, java.util.function.Function<Sequent, SearchResult> refute) {
         return LargeConstantSubstitutes.withoutFarBounds(sequent).map(small -> {
-            SearchResult search = refute(small, n, units);
+            SearchResult search = refute.apply(small);
             return Optional.of(search)
                     .flatMap(it -> it instanceof SearchResult.Found found
                             ? Optional.of(completed(found.structure(), sequent))

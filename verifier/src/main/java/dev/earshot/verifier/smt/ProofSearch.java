@@ -97,6 +97,9 @@ public final class ProofSearch {
     private List<Step> steps = List.of();
     private @Nullable Failure last;
 
+    /** Whether the budget has ended the last search by models, and not a lack of instances. */
+    private boolean areModelsExhausted;
+
     /** The last failure of a strategy that used up its whole budget. It says more than a later one that is stuck. */
     private @Nullable Failure exhausted;
 
@@ -227,6 +230,7 @@ public final class ProofSearch {
 
         private Outcome.@Nullable Proved proof;
         private Set<ProofStrategy> contributors = Set.of();
+        private List<ProofStrategy> opening = List.of();
 
         /** A proof that has not begun. */
         public Goal(Prover prover, Sequent sequent) {
@@ -247,19 +251,35 @@ public final class ProofSearch {
             return failed == null ? contributors : failed.contributors();
         }
 
-        /** The proof, if one of the first strategies finds it. */
+        /** The proof, if one of the {@linkplain ProofStrategy#opening opening strategies} finds it. */
         public Optional<Outcome.Proved> glance() {
             if (failed == null && proof == null) {
                 ProofSearch search = prover.newSearch(units -> spent.accept(units));
-                if (prover.strategies(table, sequent, Stage.FIRST).stream()
-                        .anyMatch(strategy -> strategy.stage() == Stage.FIRST && search.proves(sequent, strategy))) {
-                    proof = new Outcome.Proved(effort.sum(), search.certificate());
-                    contributors = search.contributors();
+                opening = ProofStrategy.opening(prover.strategies(table, sequent, Stage.SHORT));
+                if (opening.stream().anyMatch(strategy -> search.proves(sequent, strategy))) {
+                    keep(search);
                 } else {
                     failed = search;
                 }
             }
             return Optional.ofNullable(proof);
+        }
+
+        /** The proof, if the glance finds it, or its search by models does when it is continued. */
+        public Optional<Outcome.Proved> persist() {
+            if (glance().isEmpty()
+                    && failed != null
+                    && failed.areModelsExhausted
+                    && failed.proves(sequent, ProofStrategy.MODELS_CONTINUED)) {
+                keep(failed);
+            }
+            return Optional.ofNullable(proof);
+        }
+
+        private void keep(ProofSearch search) {
+            proof = new Outcome.Proved(effort.sum(), search.certificate());
+            contributors = search.contributors();
+            failed = null;
         }
 
         /** As {@link Prover#prove(SmallGroups, Patience)}, given the small groups of this sequent. */
@@ -280,7 +300,7 @@ public final class ProofSearch {
             spent = small::spend;
             return first.isPresent()
                     ? new Outcome.Proved(small.effort(), first.get().certificate())
-                    : prover.afterGlance(table, small, patience, mayGoOn, Objects.requireNonNull(failed));
+                    : prover.afterGlance(table, opening, small, patience, mayGoOn, Objects.requireNonNull(failed));
         }
     }
 
@@ -348,6 +368,7 @@ public final class ProofSearch {
             InstanceSearch search = searches.computeIfAbsent(whole.sequent(), InstanceSearch::new);
             InstanceSolver.Result result = guided.byModels().refute(search, guidance.seed(), cap);
             spend(result.check().effort());
+            areModelsExhausted = result.check().exhausted();
             if (result.refutation().isEmpty()) {
                 failure = new Failure(
                         whole, result.check().reason(), result.check().exhausted());

@@ -190,6 +190,28 @@ public final class Prover {
         return small;
     }
 
+    /**
+     * The same for a sequent that has resisted a short proof, and so is probably false. A guard against an overflow does not
+     * hinder this search, since it tries small integers first. After a hard group, the larger ones get a brief look.
+     *
+     * @param isShown false if the cheapest counterexample will do
+     * @hidden
+     */
+    @Internal
+    public SmallGroups suspected(Sequent sequent, int least, boolean isShown) {
+        SmallGroups small = new SmallGroups(sequent, least);
+        FiniteSolver solver = isShown ? finite : finite.takingAnyStructure();
+        long units = settings.finite().perCheck();
+        for (int n = least; n <= largestChecked(least) && small.refuted().isEmpty(); n++) {
+            SearchResult search =
+                    traced("small", sequent.name(), n, solver.refuteAmongSmallFirst(sequent, n, units, brief()));
+            small.spend(search.effort());
+            small.found(n, search);
+            units = FiniteSolver.isHard(search, units) ? brief() : units;
+        }
+        return small;
+    }
+
     private int largestChecked(int least) {
         return Math.max(settings.nCheck(), nearest(least));
     }
@@ -262,9 +284,10 @@ public final class Prover {
         return new ProofSearch.Goal(this, small.sequent()).prove(small, patience);
     }
 
-    /** Goes on with a search whose first strategies have failed. */
+    /** Goes on with a search in which the strategies that were tried have failed. */
     Outcome afterGlance(
             List<ProofStrategy> table,
+            List<ProofStrategy> tried,
             SmallGroups small,
             Patience patience,
             BooleanSupplier mayGoOn,
@@ -275,7 +298,7 @@ public final class Prover {
         Stage stage = Stage.FIRST;
         String cut = patience == Patience.GLANCE ? "an earlier part of this claim is open" : "";
         for (ProofStrategy strategy : strategies(table, whole, patience.last)) {
-            if (strategy.stage() == Stage.FIRST) {
+            if (tried.contains(strategy)) {
                 continue;
             }
             boolean isHarder = strategy.stage() != stage && !strategy.stage().isShort();
@@ -459,6 +482,19 @@ public final class Prover {
         SearchResult search = finite.forWitnesses()
                 .refuteLikelyValid(never, n, settings.finite().perCheck());
         return traced("witness", never.name(), n, search) instanceof SearchResult.Found;
+    }
+
+    /**
+     * The same for hypotheses that have large integers only as bounds; false for any others.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasWitnessWithinBounds(List<Labelled> hypotheses, int n) {
+        Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
+        return finite.refuteWithinBounds(never, n, brief())
+                .filter(search -> traced("witness", never.name(), n, search) instanceof SearchResult.Found)
+                .isPresent();
     }
 
     /**

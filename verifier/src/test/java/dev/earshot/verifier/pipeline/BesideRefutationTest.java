@@ -225,7 +225,7 @@ class BesideRefutationTest {
     @Tag("medium")
     @Test
     void a_run_against_a_property_that_is_found_after_one_was_shown_against_an_invariant_is_explained_too() {
-        Report report = verifier(ProofStore.none()).verify(Protocol.of(SpeculationTest.Crowd::new, spec -> {
+        Report report = verifier(ProofStore.none()).verify(Protocol.of(ProofStagesTest.Crowd::new, spec -> {
             spec.invariant("nobody is heard", g -> g.forAll(p -> p.heard == 0));
             spec.property("few are heard", g -> g.forAll(p -> p.heard < 4));
         }));
@@ -239,7 +239,7 @@ class BesideRefutationTest {
     @Tag("medium")
     @Test
     void a_run_against_an_invariant_in_a_larger_group_does_not_wait_for_the_other_claims() {
-        verifier(ProofStore.none()).verify(Protocol.of(SpeculationTest.Crowd::new, spec -> {
+        verifier(ProofStore.none()).verify(Protocol.of(ProofStagesTest.Crowd::new, spec -> {
             spec.invariant("few are heard", g -> g.forAll(p -> p.heard < 4));
             spec.property("not negative", g -> g.forAll(p -> p.heard >= 0));
         }));
@@ -252,7 +252,7 @@ class BesideRefutationTest {
     @Tag("medium")
     @Test
     void the_run_that_is_shown_does_not_depend_on_the_store() {
-        Protocol<SpeculationTest.Crowd> protocol = Protocol.of(SpeculationTest.Crowd::new, spec -> {
+        Protocol<ProofStagesTest.Crowd> protocol = Protocol.of(ProofStagesTest.Crowd::new, spec -> {
             spec.invariant("not negative", g -> g.forAll(p -> p.heard >= 0));
             spec.property("few are heard", g -> g.forAll(p -> p.heard < 3));
         });

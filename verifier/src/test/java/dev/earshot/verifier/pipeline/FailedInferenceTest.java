@@ -26,12 +26,8 @@ class FailedInferenceTest {
             "inference found no invariants for the open goal, and it has no lemmas about the"
                     + " contents of pending; if the proof depends on that state, all invariants about it must be stated";
 
-    private static final String UNFINISHED =
-            "the long searches for runs have not ended, and might still refute an open claim";
-
     private static final class Told implements Progress {
         final List<String> events = new ArrayList<>();
-        final List<Report> reports = new ArrayList<>();
 
         @Override
         public void at(int done, int total, String task) {}
@@ -42,26 +38,23 @@ class FailedInferenceTest {
         }
 
         @Override
-        public void reportedSoFar(Report report) {
-            events.add("a report");
-            reports.add(report);
+        public void searchingLongRuns() {
+            events.add("long searches");
         }
     }
 
     @Tag("medium")
     @Test
-    void the_open_goal_and_then_a_whole_report_come_before_the_long_searches() {
+    void the_open_goal_comes_before_the_long_searches() {
         Told told = new Told();
 
         Report last = new Verifier(ToyBudget.options(), told, Reader.create())
                 .inferring(true)
                 .verify(Protocol.of(QueuedValues.class, Map.of()));
 
-        assertThat(told.events).containsExactly("Serve keeps: validity", "a step", ADVICE, "a report");
-        Report early = told.reports.get(0);
-        assertThat(verdicts(early)).isEqualTo(verdicts(last)).contains("PROVED for all n");
-        assertThat(early.notes()).contains(ADVICE, UNFINISHED);
-        assertThat(last.notes()).contains(ADVICE).doesNotContain(UNFINISHED);
+        assertThat(told.events).containsExactly("Serve keeps: validity", "a step", ADVICE, "long searches");
+        assertThat(verdicts(last)).contains("PROVED for all n");
+        assertThat(last.notes()).contains(ADVICE);
     }
 
     /** Expires after more rounds than any search for runs has. */

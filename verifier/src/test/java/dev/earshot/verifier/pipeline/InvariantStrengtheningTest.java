@@ -81,10 +81,7 @@ class InvariantStrengtheningTest {
                     scheduler,
                     setup);
             return new InvariantStrengthening<>(
-                            stated,
-                            stated.proofs(stated.prover).decide(Set.of()),
-                            any -> false,
-                            (open, step, advice) -> {})
+                            stated, stated.proofs(stated.prover).decide(Set.of()), any -> false, (goal, known) -> {})
                     .proved(lemmas, Optional.empty(), List.of());
         }
     }

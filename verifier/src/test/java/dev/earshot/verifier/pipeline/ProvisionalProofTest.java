@@ -26,7 +26,6 @@ import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofsSoFar;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.ProofSearch;
@@ -141,8 +140,7 @@ class ProvisionalProofTest {
                             new Counterexamples<>(Instances.of(protocol).loader(), system)),
                     new Culprits(system),
                     "Planted",
-                    (obligation, report) -> {},
-                    new ProofsSoFar());
+                    (obligation, report) -> {});
 
             assertThat(proofs.attempt(() -> {}, all -> wasProved.set(true))).isEmpty();
         }

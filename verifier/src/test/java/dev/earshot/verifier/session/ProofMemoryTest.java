@@ -21,7 +21,6 @@ import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.proof.ObligationDecision;
 import dev.earshot.verifier.proof.ObligationProver;
-import dev.earshot.verifier.proof.ProofsSoFar;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -188,8 +187,7 @@ class ProofMemoryTest {
                             any -> Optional.empty(),
                             new Culprits(system),
                             "Planted",
-                            (decided, report) -> {},
-                            new ProofsSoFar())
+                            (decided, report) -> {})
                     .decide(Set.of())
                     .byObligation()
                     .get(obligation);

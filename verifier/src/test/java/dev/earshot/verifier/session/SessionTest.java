@@ -159,7 +159,7 @@ class SessionTest {
 
     @Tag("medium")
     @Test
-    void what_holds_without_the_invariants_that_do_not_is_found_and_known_from_then_on() {
+    void what_holds_without_the_invariants_that_do_not_is_found() {
         Set<String> claims;
         try (Workers workers = new Workers(2, (done, total, task) -> {})) {
             claims = new Remainder(session, workers).claims(Set.of("nobody gets to two"));
@@ -167,24 +167,5 @@ class SessionTest {
 
         assertThat(claims).contains("busy is no more than steps", "steps are few", "busy is small");
         assertThat(claims).doesNotContain("nobody gets to two", "not three alike", "busy is tiny");
-        ProofObligation small = of(session.proofObligations(), "busy is small");
-        ProofObligation tiny = of(session.proofObligations(), "busy is tiny");
-        assertThat(session.remembered(small.alternatives().get(0))).isPresent();
-        assertThat(session.remembered(tiny.alternatives().get(0))).isEmpty();
-    }
-
-    @Test
-    void a_counterexample_counts_more_than_a_proof_that_is_remembered() {
-        Sequent tiny =
-                of(session.proofObligations(), "busy is tiny").alternatives().get(0);
-        Sequent small =
-                of(session.proofObligations(), "busy is small").alternatives().get(0);
-        Sequent wrong = new Sequent("busy is tiny", List.of(), tiny.goal());
-
-        session.remember(wrong, (Outcome.Proved) session.prove(small));
-
-        assertThat(session.remembered(wrong)).isPresent();
-        assertThat(session.prove(prover.searched(List.of(wrong), 1).get(0), Prover.Patience.LITTLE))
-                .isInstanceOf(Outcome.Refuted.class);
     }
 }

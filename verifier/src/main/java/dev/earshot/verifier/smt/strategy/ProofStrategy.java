@@ -18,6 +18,7 @@ import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One way to search for a proof. No strategy can prove what is false, so the table decides only what is found, and how
@@ -103,6 +104,9 @@ public record ProofStrategy(
                     .onlyFor(StrategyApplicability.COUNTS),
             new ProofStrategy("last/rich", Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
 
+    /** Goes on with a search by models that its budget has ended, once small groups have no counterexample. */
+    public static final ProofStrategy MODELS_CONTINUED = byModels("short/models-continued", Stage.SHORT, 20);
+
     /**
      * The short strategies that are worth trying on a composed obligation which inference can cut instead. The others seldom
      * follow several rounds, and take long to fail.
@@ -112,6 +116,19 @@ public record ProofStrategy(
         return TABLE.stream()
                 .filter(it -> it.stage == Stage.FIRST
                         || (it.stage == Stage.SHORT && (isOfOneRound || it.encoding.has(EncodingFeature.BY_MODELS))))
+                .toList();
+    }
+
+    /**
+     * Those of these strategies that are tried before any group is searched: the first ones, and one search by models. They
+     * prove nearly all true obligations, for less than it costs to find no counterexample.
+     */
+    public static List<ProofStrategy> opening(List<ProofStrategy> strategies) {
+        Optional<ProofStrategy> byModels = strategies.stream()
+                .filter(it -> it.encoding.has(EncodingFeature.BY_MODELS))
+                .findFirst();
+        return strategies.stream()
+                .filter(it -> it.stage == Stage.FIRST || byModels.equals(Optional.of(it)))
                 .toList();
     }
 
