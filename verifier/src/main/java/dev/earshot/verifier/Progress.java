@@ -125,8 +125,7 @@ public interface Progress {
     default void gaveUp(String goal, Optional<Trace> step, String advice) {}
 
     /**
-     * A goal does not follow from the invariants so far. The verification goes on, and may still prove or refute it. This is
-     * called once at most.
+     * A goal does not follow from the invariants so far. The verification goes on, and may still prove or refute it.
      *
      * @param goal the name of the obligation
      * @param step an executed counterexample to it

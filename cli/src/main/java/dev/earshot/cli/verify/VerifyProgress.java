@@ -189,7 +189,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         decided.inferring();
         stage = "inferring invariants";
         progress.log("so far   " + protocol.name()
-                + ": no counterexample yet, among short runs; inferring invariants (--no-infer skips this)");
+                + (isRefuted.get()
+                        ? ": going on without the false invariants"
+                        : ": no counterexample yet, among short runs")
+                + "; inferring invariants (--no-infer skips this)");
     }
 
     @Override

@@ -98,6 +98,11 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
         return !runs.broken().isEmpty();
     }
 
+    /** By claim, the runs so far. Ask only while the exploration is not queued. */
+    Map<String, Trace> broken() {
+        return runs.broken();
+    }
+
     /** Queues the larger groups for an idle thread, once all obligations are proved. */
     void continueAsCrossCheck() {
         isCrossCheck = true;

@@ -26,7 +26,9 @@ final class FirstRefutation {
     private final String className;
     private boolean isShown;
 
-    FirstRefutation(ObligationContext<?> context) {
+    /** @param isShown whether a run against an invariant that is left out has been shown */
+    FirstRefutation(ObligationContext<?> context, boolean isShown) {
+        this.isShown = isShown;
         this.context = context;
         this.className = context.protocol.type().getName();
     }

@@ -3,6 +3,7 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.composition.ComposedSystem;
@@ -14,6 +15,7 @@ import dev.earshot.verifier.transition.RoundSystem;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The transition system that a verification works on, and where it comes from.
@@ -21,11 +23,18 @@ import java.util.function.Function;
  * @param subject the protocol, and what was read of it
  * @param closingRules the {@code enough} of each round that has one
  * @param composition the system with all its claims, and what is proved of its parts if it is a sequence
- * @param system what is to be proved: the claims that were asked for, and auxiliary invariants
+ * @param selected the system with the claims that were asked for
+ * @param falseInvariants the verdicts on those of its invariants that are {@linkplain FalseInvariants left out}
+ * @param system what is to be proved: the other claims, and auxiliary invariants
  * @param <P> the processes
  */
 record ProofModel<P extends RoundProcess<?, ?>>(
-        ReadProtocol<P> subject, List<ClosingRule> closingRules, ComposedSystem composition, RoundSystem system) {
+        ReadProtocol<P> subject,
+        List<ClosingRule> closingRules,
+        ComposedSystem composition,
+        RoundSystem selected,
+        List<ClaimReport> falseInvariants,
+        RoundSystem system) {
     /** Which auxiliary invariants were chosen. They have obligations like any other, so the choice is not trusted. */
     private record Chosen(List<String> invariants) {}
 
@@ -41,7 +50,8 @@ record ProofModel<P extends RoundProcess<?, ?>>(
             Function<Protocol<?>, Report> verifier) {
         ComposedSystem composition = ComposedSystem.of(subject.protocol(), subject.simplified(), verifier);
         RoundSystem whole = composition.system();
-        RoundSystem system = withAuxiliaryInvariants(subject, asked.isEmpty() ? whole : whole.withClaims(asked));
+        RoundSystem selected = asked.isEmpty() ? whole : whole.withClaims(asked);
+        RoundSystem system = withAuxiliaryInvariants(subject, selected);
         // two proved parts have had all random cases on the same code; the solver still makes one for each missed
         // branch
         boolean isValidatedInParts = system.settled().size() >= 2;
@@ -49,7 +59,23 @@ record ProofModel<P extends RoundProcess<?, ?>>(
                 isValidatedInParts ? subject.withFewerCases() : subject,
                 List.copyOf(closingRules),
                 composition,
+                selected,
+                List.of(),
                 system);
+    }
+
+    /** The model without these invariants too. The auxiliary ones are chosen again, since they may have rested on them. */
+    ProofModel<P> without(List<ClaimReport> refuted) {
+        List<ClaimReport> all =
+                Stream.concat(falseInvariants.stream(), refuted.stream()).toList();
+        List<String> names = all.stream().map(ClaimReport::name).toList();
+        RoundSystem rest = selected.claiming(
+                selected.claims().stream()
+                        .filter(claim -> !names.contains(claim.name()))
+                        .toList(),
+                selected.terminations());
+        return new ProofModel<>(
+                subject, closingRules, composition, selected, all, withAuxiliaryInvariants(subject, rest));
     }
 
     private static RoundSystem withAuxiliaryInvariants(ReadProtocol<?> subject, RoundSystem stated) {

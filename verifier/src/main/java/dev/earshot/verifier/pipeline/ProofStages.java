@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.attempts.Attempt;
@@ -28,6 +29,14 @@ import java.util.function.Supplier;
  * @param <P> the processes
  */
 final class ProofStages<P extends RoundProcess<?, ?>> {
+    /**
+     * What the steps end with.
+     *
+     * @param stages those of the last model, which has no false invariant to leave out
+     */
+    record Result<P extends RoundProcess<?, ?>>(ProofModel<P> model, ProofStages<P> stages, ProofAttempt<P> attempt) {}
+
+    private final ProofModel<P> model;
     private final CrossCheckRunner checks;
     private final SavedLemmas<P> lemmaFile;
 
@@ -46,17 +55,18 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         VerificationBackend.Setup setup = model.subject().setup();
         boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
         this.stated = model.withObligations();
+        this.model = model;
         this.checks = checks;
         this.lemmaFile = new SavedLemmas<>(
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
         this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
-        this.refutation = new FirstRefutation(context);
+        this.refutation = new FirstRefutation(context, !model.falseInvariants().isEmpty());
         this.openStep = new FirstOpenStep(context);
         this.prover = context.proofs(context.prover);
     }
 
-    /** Takes the steps until one settles all claims. */
-    ProofAttempt<P> run() {
+    /** Takes the steps until one settles all claims. If one refutes only invariants, they begin again without those. */
+    Result<P> run() {
         // 1. A glance for a run: most mistakes show among three processes.
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
 
@@ -64,16 +74,23 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         Optional<ProofAttempt<P>> proved = during(Attempt.Stage.LEMMAS, () -> proveFromSavedLemmas(exploration))
                 .or(() -> proveShortly(exploration));
         if (proved.isPresent()) {
-            return proved.get();
+            return new Result<>(model, this, proved.get());
+        }
+        if (refutesOnlyInvariants(exploration.broken())) {
+            return runWithout(exploration.broken());
         }
 
         // 3. A small counterexample to induction.
-        if (!exploration.hasRefuted() && !context.options.quick()) {
+        if (!exploration.hasRefuted() && model.falseInvariants().isEmpty() && !context.options.quick()) {
             openStep.showOfStatedInvariants(prover, mayInfer());
         }
 
         // 4. The cheap searches for runs, and further proofs of what no run breaks.
         boolean expectsInference = searchCheapRuns(exploration);
+        RunSearches<P> runs = exploration.await();
+        if (refutesOnlyInvariants(runs.broken())) {
+            return runWithout(runs.broken());
+        }
         ProofAttempt<P> attempt = decide(exploration, expectsInference);
 
         // 5. Inference, or else advice, and then the long searches for runs.
@@ -82,20 +99,31 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         for (Consumer<ProofAttempt<P>> step : whileOpen) {
             if (!attempt.isSettled()) {
                 step.accept(attempt);
+                if (refutesOnlyInvariants(runs.broken())) {
+                    return runWithout(runs.broken());
+                }
             }
         }
-        refutation.show(attempt.runs().broken());
+        refutation.show(runs.broken());
 
         // 6. The long proofs that have waited for inference, and the bounded check. Proofs with lemmas have had both.
         if (attempt.proofs().context().equals(context)) {
             ObligationDecisions decisions = attempt.proofs().decisions();
             attempt.use(prover.checked(
                     expectsInference
-                            ? prover.withLongAttempts(
-                                    decisions, attempt.runs().broken().keySet())
+                            ? prover.withLongAttempts(decisions, runs.broken().keySet())
                             : decisions));
         }
-        return attempt;
+        return new Result<>(model, this, attempt);
+    }
+
+    private boolean refutesOnlyInvariants(Map<String, Trace> broken) {
+        return !FalseInvariants.among(broken, context).isEmpty();
+    }
+
+    private Result<P> runWithout(Map<String, Trace> broken) {
+        refutation.show(broken);
+        return new ProofStages<>(model.without(FalseInvariants.among(broken, context)), checks).run();
     }
 
     /**

@@ -113,7 +113,10 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
         int stopped = scheduler.stoppedByClock();
-        boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
+        boolean isFinal = asked.isEmpty()
+                && !setup.options().quick()
+                && !verdicts.areProofsWithheld()
+                && model.falseInvariants().isEmpty();
         ReportNotes notes = ReportNotes.of(model.composition().notes())
                 .and(model.subject().reading().notes())
                 .and(AuxiliaryInvariants.notes(system))
@@ -158,7 +161,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         if (claims.isEmpty() && asked.stream().anyMatch(ClaimAccounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
-        SpecificationNotes.leftOut(model.subject().simplified(), model.system()).ifPresent(notes::add);
+        SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
+                .ifPresent(notes::add);
         if (stopped > 0) {
             notes.add(stopped + (stopped == 1 ? " solver call" : " solver calls")
                     + " timed out on this machine before using the whole budget; a faster machine may decide what is"

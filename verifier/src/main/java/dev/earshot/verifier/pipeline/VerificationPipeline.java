@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /**
  * One verification, from the class files to the report. {@link #run} lists its stages.
@@ -88,14 +89,16 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         }
 
         // 2. Add the proofs of a sequence's parts, and auxiliary invariants.
-        ProofModel<P> model = ProofModel.of(
+        ProofModel<P> stated = ProofModel.of(
                 new ReadProtocol<>(protocol, reading, setup, results, scheduler), rules, asked, this::verifyPart);
 
-        CrossCheckRunner checks = new CrossCheckRunner(model.subject());
+        CrossCheckRunner checks = new CrossCheckRunner(stated.subject());
         try {
             // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
-            ProofStages<P> stages = new ProofStages<>(model, checks);
-            ProofAttempt<P> attempt = stages.run();
+            ProofStages.Result<P> result = new ProofStages<>(stated, checks).run();
+            ProofModel<P> model = result.model();
+            ProofStages<P> stages = result.stages();
+            ProofAttempt<P> attempt = result.attempt();
 
             // 4. Derive a provisional verdict on each claim. Told results may need further invariants for that.
             ProvisionalVerdicts provisional = derived(attempt, checks, output);
@@ -112,7 +115,10 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             CheckResults checked = checks.await(toCheck(attempt, provisional));
 
             // 6. Let PROVED through only if they allow it.
-            ProofGate.FinalVerdicts verdicts = ProofGate.admit(provisional.claims(), checked);
+            ProofGate.FinalVerdicts verdicts = ProofGate.admit(
+                    Stream.concat(model.falseInvariants().stream(), provisional.claims().stream())
+                            .toList(),
+                    checked);
             return reports.of(model, attempt, provisional, checked, verdicts);
         } catch (AssertionError error) {
             throw checks.causeOf(error);

@@ -42,6 +42,25 @@ public final class ClosingSentence {
         return report.exitCode() == 0 ? ofReached(report).or(() -> ofProved(report)) : Optional.empty();
     }
 
+    /** What a failed report adds if runs break only invariants, and all goals are proved without them. */
+    static Optional<String> besideFalseInvariants(Report report) {
+        List<ClaimReport> goals = ClaimList.stated(report).stream()
+                .filter(claim -> ClaimAccounting.isGoal(report, claim))
+                .toList();
+        long refuted = report.claims().stream()
+                .filter(claim -> claim.verdict() instanceof Verdict.Refuted
+                        && List.of("invariant", "lemma").contains(claim.kind()))
+                .count();
+        if (refuted == 0
+                || goals.isEmpty()
+                || !goals.stream().allMatch(claim -> claim.verdict() instanceof Verdict.Proved)) {
+            return Optional.empty();
+        }
+        String exceptions = exceptions(report, goals);
+        return Optional.of("proved without the false " + (refuted == 1 ? "invariant " : "invariants ") + scope(goals)
+                + ": " + safety(report, goals) + (exceptions.isEmpty() ? "" : "; " + exceptions));
+    }
+
     private static Optional<String> ofReached(Report report) {
         List<ClaimReport> stated = ClaimList.stated(report).stream()
                 .filter(claim -> !ClaimList.isPremise(claim))

@@ -146,7 +146,10 @@ final class TextReport {
         long open = causes.causes().size() + causes.consequences().size() - 1 - refuted;
         return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
                 + cause.verdict().strength() + badAssignment(cause.verdict())
-                + others(refuted, "refuted") + others(open, "not proved");
+                + others(refuted, "refuted") + others(open, "not proved")
+                + ClosingSentence.besideFalseInvariants(report)
+                        .map(it -> "; " + it)
+                        .orElse("");
     }
 
     private static String badAssignment(Verdict verdict) {

@@ -137,8 +137,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Looks for runs against the claims that small groups put in doubt, before the obligations are decided. It is
-     * not called if the first, speculative proofs have decided them.
+     * Looks for runs against the claims that small groups put in doubt, before the obligations are decided.
      *
      * @param refuted by obligation, the fewest processes in a counterexample to it
      * @param remainder given the claims that fail, finds those that are proved all the same

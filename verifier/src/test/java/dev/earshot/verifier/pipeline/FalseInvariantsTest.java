@@ -1,0 +1,98 @@
+package dev.earshot.verifier.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.pipeline.ProofStagesTest.Crowd;
+import dev.earshot.verifier.pipeline.ProofStagesTest.Twins;
+import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.store.ProofStore;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("medium")
+class FalseInvariantsTest {
+    private static final Protocol<Twins> STALE = Protocol.of(Twins::new, spec -> {
+        spec.invariant("nothing is counted", g -> g.forAll(p -> p.left == 0 && p.right == 0));
+        spec.property("never differed", g -> g.none(p -> p.differed));
+    });
+
+    private final Verifier verifier =
+            new Verifier(ToyBudget.options(), Progress.none(), Reader.create(), ProofStore.inMemory()).inferring(true);
+
+    private static Verdict verdict(Report report, String claim) {
+        return report.claims().stream()
+                .filter(it -> it.name().equals(claim))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
+    }
+
+    private static String closingLine(Report report) {
+        return Reports.of(List.of(report)).failures();
+    }
+
+    private Report besideSilence(Specification<Crowd> more) {
+        return verifier.verify(Protocol.of(Crowd::new, spec -> {
+            spec.invariant("nobody is heard", g -> g.forAll(p -> p.heard == 0));
+            more.specify(spec);
+        }));
+    }
+
+    @Test
+    void the_goals_are_proved_without_a_false_invariant_with_an_empty_and_a_full_cache() {
+        for (Report report : List.of(verifier.verify(STALE), verifier.verify(STALE))) {
+            assertThat(report.exitCode()).isEqualTo(1);
+            assertThat(verdict(report, "nothing is counted")).isInstanceOf(Verdict.Refuted.class);
+            assertThat(verdict(report, "never differed")).isInstanceOf(Verdict.Proved.class);
+            assertThat(closingLine(report))
+                    .endsWith("; proved without the false invariant for all n: \"never differed\"\n");
+            assertThat(report.notes()).noneMatch(note -> note.contains("only the selected claims"));
+        }
+    }
+
+    @Test
+    void a_goal_that_follows_only_from_the_false_invariant_is_not_proved_even_if_no_run_is_found() {
+        Report report = besideSilence(spec -> spec.property("few are heard", g -> g.forAll(p -> p.heard < 5000)));
+
+        assertThat(verdict(report, "few are heard")).isInstanceOfAny(Verdict.NotInductive.class, Verdict.Unknown.class);
+        assertThat(closingLine(report)).doesNotContain("proved without");
+    }
+
+    @Test
+    void a_broken_goal_is_named_before_the_invariant() {
+        Report report = besideSilence(spec -> spec.property("few are heard", g -> g.forAll(p -> p.heard < 4)));
+
+        assertThat(closingLine(report))
+                .startsWith("FAILED  Crowd.few are heard")
+                .doesNotContain("proved without");
+    }
+
+    @Test
+    void an_invariant_that_only_a_larger_group_breaks_is_left_out_too() {
+        Report report = besideSilence(spec -> {
+            spec.invariant("few are heard", g -> g.forAll(p -> p.heard < 4));
+            spec.property("not negative", g -> g.forAll(p -> p.heard >= 0));
+        });
+
+        assertThat(verdict(report, "few are heard")).isInstanceOf(Verdict.Refuted.class);
+        assertThat(closingLine(report))
+                .endsWith(
+                        "; 1 more claim is refuted; proved without the false invariants for all n: \"not negative\"\n");
+    }
+
+    @Test
+    void without_inference_nothing_is_left_out() {
+        assertThat(verdict(verifier.inferring(false).verify(STALE), "never differed")
+                        .isGood())
+                .isFalse();
+    }
+}
