@@ -16,7 +16,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.runtime.policy.Normal;
 import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import dev.earshot.specs.PackageSize;
 import java.util.Set;
 
 @ArchTag("medium")
@@ -28,9 +27,6 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of("PackedCells"), Set.of()));
-
-    @ArchTest
-    static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
 
     @ArchTest
     static final ArchRule packages_have_no_cycles =

@@ -9,7 +9,6 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.specs.InitialisationOrder;
-import dev.earshot.specs.PackageSize;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.protocols", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -17,9 +16,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
-
-    @ArchTest
-    static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

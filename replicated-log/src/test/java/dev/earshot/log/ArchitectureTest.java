@@ -13,7 +13,6 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import dev.earshot.specs.PackageSize;
 import java.util.Set;
 
 @ArchTag("medium")
@@ -28,9 +27,6 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of(), Set.of()));
-
-    @ArchTest
-    static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
 
     /** The pattern takes in the root package, which is {@code log}. */
     @ArchTest

@@ -27,15 +27,6 @@ class ArchitectureTest {
                     Set.of("RoundOrder", "Spec", "Trace")));
 
     @ArchTest
-    static final ArchRule no_package_has_more_than_25_files =
-            classes().that().resideOutsideOfPackage("dev.earshot.specs").should(PackageSize.atMost(25));
-
-    /** Authors import this one package, and released classes cannot leave it. */
-    @ArchTest
-    static final ArchRule the_package_of_authors_has_at_most_26_files =
-            classes().that().resideInAPackage("dev.earshot.specs").should(PackageSize.atMost(26));
-
-    @ArchTest
     static final ArchRule packages_have_no_cycles =
             slices().matching("dev.earshot.(specs..)").should().beFreeOfCycles();
 

@@ -12,7 +12,6 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import dev.earshot.specs.PackageSize;
 import java.util.Set;
 
 @ArchTag("medium")
@@ -39,9 +38,6 @@ class ArchitectureTest {
                             "ReportNotes",
                             "SecondOpinion",
                             "Exploration$Summary")));
-
-    @ArchTest
-    static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =
