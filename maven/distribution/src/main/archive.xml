@@ -43,7 +43,7 @@
         <include>replicated-log/src/main/java/dev/earshot/log/protocol/SlotPaxos.java</include>
         <include>verifier/src/main/java/dev/earshot/verifier/pipeline/VerificationPipeline.java</include>
         <include>verifier/src/main/java/dev/earshot/verifier/pipeline/ProofGate.java</include>
-        <include>verifier/src/main/java/dev/earshot/verifier/crosscheck/RequiredCheck.java</include>
+        <include>verifier/src/main/java/dev/earshot/verifier/pipeline/crosscheck/RequiredCheck.java</include>
       </includes>
       <!-- what trying the examples in a clone leaves behind; some of it is private keys -->
       <excludes>

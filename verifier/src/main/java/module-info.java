@@ -45,9 +45,9 @@ open module dev.earshot.verifier {
             dev.earshot.cli;
     exports dev.earshot.verifier.inference to
             dev.earshot.cli;
-    exports dev.earshot.verifier.launch to
+    exports dev.earshot.verifier.report.launch to
             dev.earshot.cli;
-    exports dev.earshot.verifier.thresholds to
+    exports dev.earshot.verifier.variation.thresholds to
             dev.earshot.cli;
     exports dev.earshot.verifier.variation to
             dev.earshot.cli;

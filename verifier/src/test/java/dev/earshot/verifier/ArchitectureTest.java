@@ -67,11 +67,14 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_kernel_knows_only_the_logic = classes()
             .that()
-            .resideInAPackage("dev.earshot.verifier.kernel")
+            .resideInAPackage("dev.earshot.verifier.reduction.kernel")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.earshot.verifier.kernel", "dev.earshot.verifier.formula", "java..", "org.jspecify..");
+                    "dev.earshot.verifier.reduction.kernel",
+                    "dev.earshot.verifier.formula",
+                    "java..",
+                    "org.jspecify..");
 
     @ArchTest
     static final ArchRule graphs_know_nothing_of_algorithms = classes()
@@ -97,7 +100,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.reduction..",
-                    "dev.earshot.verifier.kernel",
+                    "dev.earshot.verifier.reduction.kernel",
                     "dev.earshot.verifier.formula..",
                     "dev.earshot.specs.api",
                     "java..",
@@ -119,7 +122,7 @@ class ArchitectureTest {
                     "dev.earshot.verifier.reduction.normal",
                     "dev.earshot.verifier.reduction",
                     "dev.earshot.verifier.reduction.derivation",
-                    "dev.earshot.verifier.kernel",
+                    "dev.earshot.verifier.reduction.kernel",
                     "dev.earshot.verifier.formula..",
                     "com.microsoft.z3..",
                     "dev.earshot.specs.api",
@@ -171,7 +174,7 @@ class ArchitectureTest {
                     "dev.earshot.verifier.store",
                     "dev.earshot.verifier.scope",
                     "dev.earshot.verifier.diagnosis",
-                    "dev.earshot.verifier.launch",
+                    "dev.earshot.verifier.report.launch",
                     "dev.earshot.verifier",
                     "dev.earshot.specs..",
                     "com.fasterxml.jackson..",
@@ -207,11 +210,11 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "..verifier.pipeline",
-                    "..verifier.proof",
-                    "..verifier.crosscheck",
-                    "..verifier.runs",
+                    "..verifier.pipeline.proof",
+                    "..verifier.pipeline.crosscheck",
+                    "..verifier.counterexample.runs",
                     "..verifier.explore..",
-                    "..verifier.advice");
+                    "..verifier.diagnosis.advice");
 
     /** The assembler takes verdicts only from the gate. {@code ClaimAccounting} copies a finished report. */
     @ArchTest

@@ -2,8 +2,8 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.verifier.launch.LauncherScript;
-import dev.earshot.verifier.launch.ShellWords;
+import dev.earshot.verifier.report.launch.LauncherScript;
+import dev.earshot.verifier.report.launch.ShellWords;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

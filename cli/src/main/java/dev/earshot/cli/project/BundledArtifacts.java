@@ -4,7 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.verifier.launch.LauncherScript;
+import dev.earshot.verifier.report.launch.LauncherScript;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

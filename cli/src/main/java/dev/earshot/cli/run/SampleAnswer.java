@@ -12,7 +12,7 @@ import dev.earshot.specs.account.ClaimStatus;
 import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sample;
-import dev.earshot.verifier.launch.LauncherScript;
+import dev.earshot.verifier.report.launch.LauncherScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

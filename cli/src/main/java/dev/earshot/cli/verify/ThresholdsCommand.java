@@ -9,7 +9,7 @@ import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
-import dev.earshot.verifier.thresholds.ThresholdDerivation;
+import dev.earshot.verifier.variation.thresholds.ThresholdDerivation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,9 +3,9 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.crosscheck.CheckResult;
-import dev.earshot.verifier.crosscheck.CheckResults;
-import dev.earshot.verifier.crosscheck.RequiredCheck;
+import dev.earshot.verifier.pipeline.crosscheck.CheckResult;
+import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
+import dev.earshot.verifier.pipeline.crosscheck.RequiredCheck;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.proof.ObligationDecisions;
+import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Vocabulary;

@@ -2,8 +2,8 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.proof.ObligationContext;
-import dev.earshot.verifier.runs.RunSearches;
+import dev.earshot.verifier.counterexample.runs.RunSearches;
+import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.StoredRun;
 import dev.earshot.verifier.transition.GoodRoundChain;

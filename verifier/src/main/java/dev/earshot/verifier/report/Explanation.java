@@ -10,7 +10,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.launch.LauncherScript;
+import dev.earshot.verifier.report.launch.LauncherScript;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -25,7 +25,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
-import dev.earshot.verifier.proof.ObligationProver;
+import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.smt.ProofSearch;

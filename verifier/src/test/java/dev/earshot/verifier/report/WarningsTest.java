@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ToyBudget;
-import dev.earshot.verifier.liveness.Polls;
+import dev.earshot.verifier.pipeline.liveness.Polls;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.blocks.BlockStepSearch;
+import dev.earshot.verifier.counterexample.blocks.BlockStepSearch;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;

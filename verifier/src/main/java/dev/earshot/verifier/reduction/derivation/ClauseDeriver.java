@@ -21,9 +21,9 @@ import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.kernel.DerivedFact;
-import dev.earshot.verifier.kernel.Kernel;
-import dev.earshot.verifier.kernel.RingPositionLemma;
+import dev.earshot.verifier.reduction.kernel.DerivedFact;
+import dev.earshot.verifier.reduction.kernel.Kernel;
+import dev.earshot.verifier.reduction.kernel.RingPositionLemma;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class ClauseDeriver {
     /**
      * Makes the definitions of the trail.
      *
-     * @throws dev.earshot.verifier.kernel.SideConditionException if the kernel refuses one
+     * @throws dev.earshot.verifier.reduction.kernel.SideConditionException if the kernel refuses one
      */
     public ClauseDeriver(Kernel kernel, DerivationTrail trail) {
         this.kernel = kernel;
@@ -62,7 +62,7 @@ public final class ClauseDeriver {
     /**
      * The matrix of a clause as a fact.
      *
-     * @throws dev.earshot.verifier.kernel.SideConditionException if the kernel refuses a step
+     * @throws dev.earshot.verifier.reduction.kernel.SideConditionException if the kernel refuses a step
      */
     public DerivedFact derive(Term clause) {
         DerivationTrail.Source source = trail.sources.get(clause);

@@ -3,7 +3,7 @@ package dev.earshot.verifier.reduction.instances;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.kernel.Kernel;
+import dev.earshot.verifier.reduction.kernel.Kernel;
 import dev.earshot.verifier.reduction.schemes.CommonMailboxes;
 import dev.earshot.verifier.reduction.schemes.Instance;
 import dev.earshot.verifier.reduction.schemes.SchemeDeriver;

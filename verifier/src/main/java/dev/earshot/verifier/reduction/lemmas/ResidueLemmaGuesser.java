@@ -20,7 +20,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.kernel.ResidueCountLemma;
+import dev.earshot.verifier.reduction.kernel.ResidueCountLemma;
 import dev.earshot.verifier.reduction.normal.CountNormaliser;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package dev.earshot.verifier.reduction.schemes;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.kernel.DerivedFact;
 import dev.earshot.verifier.reduction.Clause;
+import dev.earshot.verifier.reduction.kernel.DerivedFact;
 import java.util.List;
 
 /** A clause whose instances a refutation may use, with the facts from which it follows without quantifiers. */

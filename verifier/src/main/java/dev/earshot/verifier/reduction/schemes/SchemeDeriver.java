@@ -9,8 +9,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.kernel.DerivedFact;
-import dev.earshot.verifier.kernel.Kernel;
+import dev.earshot.verifier.reduction.kernel.DerivedFact;
+import dev.earshot.verifier.reduction.kernel.Kernel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +34,7 @@ public final class SchemeDeriver {
     /**
      * The ground steps on which it depends that the formula follows by the scheme's rules. Call it once for a scheme.
      *
-     * @throws dev.earshot.verifier.kernel.SideConditionException if the kernel refuses a step
+     * @throws dev.earshot.verifier.reduction.kernel.SideConditionException if the kernel refuses a step
      */
     public List<Term> steps(Scheme scheme, Term formula) {
         return kernel.certify(kernel.ground(formula, scheme.rules().apply(this)), formula);

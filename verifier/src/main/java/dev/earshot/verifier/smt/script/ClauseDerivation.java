@@ -2,12 +2,12 @@ package dev.earshot.verifier.smt.script;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.kernel.Kernel;
-import dev.earshot.verifier.kernel.SideConditionException;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.derivation.ClauseDeriver;
 import dev.earshot.verifier.reduction.derivation.DerivationTrail;
+import dev.earshot.verifier.reduction.kernel.Kernel;
+import dev.earshot.verifier.reduction.kernel.SideConditionException;
 import dev.earshot.verifier.reduction.schemes.Scheme;
 import dev.earshot.verifier.reduction.schemes.SchemeDeriver;
 import java.util.List;

@@ -1,5 +1,0 @@
-/** Carries the proofs of parts over to their sequence. */
-@NullMarked
-package dev.earshot.verifier.composition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares composed obligations with the single rounds that they are made of. */
-@NullMarked
-package dev.earshot.verifier.crosscheck.phases;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Writes the commands that reports print, so that they work when pasted into a shell. */
-@NullMarked
-package dev.earshot.verifier.launch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Connects proved termination to the rounds that the runtime delivers on a stable network. */
-@NullMarked
-package dev.earshot.verifier.liveness;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,70 @@
+package dev.earshot.verifier.pipeline.crosscheck;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.validation.PremiseCheck;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/**
+ * Runs a {@link PremiseCheck} on the obligations of each system that the verification works on.
+ *
+ * @param <P> the processes
+ */
+final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossCheck {
+    private final ReadProtocol<P> subject;
+    private final Map<RoundSystem, Future<Steps>> tasks = new LinkedHashMap<>();
+
+    /** On how many executed steps the premises held. */
+    private record Steps(int count) {}
+
+    PremiseCrossCheck(ReadProtocol<P> subject) {
+        this.subject = subject;
+    }
+
+    @Override
+    public void startOnObligations(ObligationContext<?> context) {
+        tasks.computeIfAbsent(
+                context.system, any -> subject.scheduler().later("validation of the premises", () -> steps(context)));
+    }
+
+    private Steps steps(ObligationContext<?> context) {
+        List<ProofObligation> obligations = Stream.concat(
+                        context.obligations.stream(), Obligations.settled(context.system).keySet().stream())
+                .toList();
+        PremiseCheck<P> check = new PremiseCheck<>(
+                subject.protocol(), subject.asRead(), subject.simplified(), context.system, obligations);
+        ProtocolCodeDigests code = subject.code();
+        int cases = subject.options().validationCases();
+        long seed = subject.options().validationSeed();
+        return subject.results()
+                .of(Steps.class, () -> List.of(code.ofRuns(), check.formulas(), cases, seed))
+                .orElse(() ->
+                        new Steps(check.run(code.ofRuns().constants(), seed, cases, subject.scheduler()::isCancelled)));
+    }
+
+    @Override
+    public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
+        startOnObligations(proofs.context());
+        awaitStarted();
+        boolean isTried =
+                tasks.values().stream().allMatch(task -> Workers.result(task).count() > 0);
+        return isTried
+                ? new CheckResult.Passed(ReportNotes.NONE)
+                : CheckResult.skipped("no step was executed: there are no cases, or constructors reject their values");
+    }
+
+    @Override
+    public void awaitStarted() {
+        tasks.values().forEach(Workers::result);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.earshot.verifier.pipeline.crosscheck;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.bytecode.classes.ReadingTrace;
+import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.store.ProtocolCodeDigests;
+import dev.earshot.verifier.store.TaskResultCache;
+import dev.earshot.verifier.transition.RoundSystem;
+
+/**
+ * A protocol and what was read of it, with the means to check that.
+ *
+ * @param reading has no refusals
+ * @param options their cases are those of translation validation and of the check of premises
+ * @param <P> the processes
+ */
+public record ReadProtocol<P extends RoundProcess<?, ?>>(
+        Protocol<P> protocol,
+        Reading reading,
+        ProtocolCodeDigests code,
+        VerificationBackend.Setup setup,
+        Options options,
+        TaskResultCache results,
+        VerificationScheduler scheduler) {
+    /** The subject of a validation with all the cases that the user has asked for. */
+    public ReadProtocol(
+            Protocol<P> protocol,
+            Reading reading,
+            VerificationBackend.Setup setup,
+            TaskResultCache results,
+            VerificationScheduler scheduler) {
+        this(protocol, reading, new ProtocolCodeDigests(protocol), setup, setup.options(), results, scheduler);
+    }
+
+    /** The system as the code says it. */
+    public RoundSystem asRead() {
+        return reading.read().orElseThrow().model();
+    }
+
+    /** The system after simplification, which is the one that is proved. */
+    public RoundSystem simplified() {
+        return reading.system().orElseThrow().model();
+    }
+
+    /** The branches and large numbers that the reader met. */
+    ReadingTrace trace() {
+        return ReadingTrace.of(reading.notes());
+    }
+
+    /** A copy with a quarter of the user's cases, for code that is mostly validated elsewhere. */
+    public ReadProtocol<P> withFewerCases() {
+        Options all = setup.options();
+        Options fewer = all.validating((int) ((all.validationCases() + 3L) / 4));
+        return new ReadProtocol<>(protocol, reading, code, setup, fewer, results, scheduler);
+    }
+}

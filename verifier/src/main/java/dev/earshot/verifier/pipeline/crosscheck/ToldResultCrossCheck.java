@@ -1,0 +1,36 @@
+package dev.earshot.verifier.pipeline.crosscheck;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.obligation.results.ToldRunSearch;
+import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tries the claims that are proved of told results on random runs, where the monitor's own code tells them. */
+final class ToldResultCrossCheck implements CrossCheck {
+    /** What the runs have left out, as the store keeps it. */
+    private record Tried(List<String> gaps) {}
+
+    @Override
+    public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
+        Optional<String> obstacle = proofs.provedIfTold().isEmpty()
+                ? Optional.of("no claim is proved of told results")
+                : proofs.claims().obstacleToRuns(proofs.context().scheduler);
+        return obstacle.map(CheckResult::skipped)
+                .orElseGet(() -> CheckResult.of(stored(proofs.context(), proofs).gaps()));
+    }
+
+    private static <P extends RoundProcess<?, ?>> Tried stored(ObligationContext<P> context, ProofsToCheck proofs) {
+        long seed = context.options.validationSeed();
+        return context.results
+                .of(Tried.class, () -> List.of(context.code.ofAll(), proofs.claims(), proofs.provedIfTold(), seed))
+                .orElse(() -> {
+                    ToldRunSearch<P> search = proofs.claims().toldRuns(context);
+                    search.against(Set.copyOf(proofs.provedIfTold()))
+                            .ifPresent(run ->
+                                    proofs.claims().contradict(run.protocol().orElseThrow(), run));
+                    return new Tried(search.gaps());
+                });
+    }
+}

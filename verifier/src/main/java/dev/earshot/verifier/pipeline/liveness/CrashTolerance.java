@@ -1,0 +1,165 @@
+package dev.earshot.verifier.pipeline.liveness;
+
+import dev.earshot.verifier.LivenessRequirements;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.pipeline.liveness.LiveSetRequirements.Condition;
+import dev.earshot.verifier.pipeline.liveness.LiveSetRequirements.Source;
+import dev.earshot.verifier.transition.GoodRoundChain;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The {@link LiveSetRequirements} of a chain in words.
+ *
+ * @param crashes how many crashes the good rounds tolerate; absent if that depends on who crashes
+ * @param conditions what the live processes must meet, where the number does not say it all
+ * @param text one sentence, with all that it takes for granted
+ */
+record CrashTolerance(Optional<String> crashes, List<String> conditions, String text) {
+    /**
+     * The runtime promises n + 2 phases in a row. With up to n - 1 crashes, a chain of this many phases fits into them
+     * so that its coordinator is live.
+     */
+    private static final int PHASES = 3;
+
+    /** A longer formula is given by its name. */
+    private static final int READABLE = 160;
+
+    private static final Optional<String> NONE = Optional.of("none");
+
+    static CrashTolerance of(RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands) {
+        CrashTolerance bare = demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands);
+        return new CrashTolerance(
+                bare.crashes,
+                bare.conditions,
+                LivenessRequirements.subject(chain.name()) + " " + bare.text
+                        + String.join("", provisos(system, chain, demands)));
+    }
+
+    private static CrashTolerance ofQuorums(List<LiveQuorum> quorums) {
+        if (quorums.stream().anyMatch(LiveQuorum::needsAll)) {
+            return new CrashTolerance(NONE, List.of(), "tolerate no crash");
+        }
+        String crashes =
+                quorums.isEmpty() ? "fewer than n" : joined(quorums.stream().map(LiveQuorum::crashes));
+        if (quorums.stream().allMatch(LiveQuorum::isRelative)) {
+            return new CrashTolerance(
+                    Optional.of(crashes),
+                    List.of(),
+                    "tolerate " + crashes + (crashes.equals("at most 1") ? " crash" : " crashes"));
+        }
+        return new CrashTolerance(
+                Optional.of(crashes),
+                quorums.stream().map(CrashTolerance::text).toList(),
+                "tolerate crashes while " + joined(quorums.stream().map(LiveQuorum::live)) + " processes are live");
+    }
+
+    private static CrashTolerance ofConditions(LiveSetRequirements demands) {
+        // a program gets each formula; the sentence has words in its place
+        Map<String, String> words = new LinkedHashMap<>();
+        demands.others().forEach(it -> words.putIfAbsent(text(it), inWords(it)));
+        demands.quorums().forEach(it -> words.putIfAbsent(text(it), text(it)));
+        boolean isNone = demands.quorums().stream().anyMatch(LiveQuorum::needsAll)
+                || demands.others().stream().anyMatch(CrashTolerance::needsOneProcess);
+        return new CrashTolerance(
+                isNone ? NONE : Optional.empty(),
+                List.copyOf(words.keySet()),
+                (isNone ? "tolerate no crash in the worst case, and " : "") + "require that "
+                        + words.values().stream().distinct().collect(Collectors.joining(", and that ")));
+    }
+
+    /** Whether it fails for good once one particular process has crashed. */
+    private static boolean needsOneProcess(Condition condition) {
+        Term formula = condition.formula();
+        return formula instanceof Apply it
+                && it.is(LiveProcessTerms.LIVE)
+                && (LiveProcessTerms.isConstant(formula)
+                        || (!condition.isOfGoodRound() && LiveProcessTerms.isOfRotatingCoordinator(formula)));
+    }
+
+    private static String text(LiveQuorum quorum) {
+        return (quorum.needsAll() ? "all" : quorum.live()) + " processes are live";
+    }
+
+    private static String text(Condition condition) {
+        Term formula = LiveProcessTerms.bySize(condition.formula());
+        boolean isOfOne = formula instanceof Apply it && it.is(LiveProcessTerms.LIVE);
+        String text = isOfOne
+                ? LiveProcessTerms.text(((Apply) formula).argument(0)) + " is live"
+                : "(" + LiveProcessTerms.text(formula) + ") holds";
+        if (condition.isOfActors() && (!isOfOne || text.length() > READABLE)) {
+            return "the processes that \"" + condition.name() + "\" is about are live";
+        }
+        if (text.length() > READABLE) {
+            return byName(condition);
+        }
+        return LiveProcessTerms.isConstant(formula) ? text : text + moment(condition.source()) + condition.round();
+    }
+
+    /** The text of a condition without a formula. */
+    private static String inWords(Condition condition) {
+        Term formula = LiveProcessTerms.bySize(condition.formula());
+        if (condition.isOfActors() || (formula instanceof Apply it && it.is(LiveProcessTerms.LIVE))) {
+            return text(condition);
+        }
+        return LiveProcessTerms.allButFirst(formula)
+                .map(first -> "all processes but the first " + first + " are live")
+                .orElseGet(() -> byName(condition));
+    }
+
+    private static String byName(Condition condition) {
+        return "\"" + condition.name() + "\" holds in " + condition.round() + " when only live processes are heard";
+    }
+
+    private static String moment(Source source) {
+        return switch (source) {
+            case EVERY_ROUND -> " in every ";
+            case GOOD_ROUND, RECEIVERS -> " in ";
+            case GOAL -> " after ";
+        };
+    }
+
+    private static List<String> provisos(RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands) {
+        List<String> provisos = new ArrayList<>();
+        if (demands.needsCoordinator() && demands.quorums().stream().noneMatch(LiveQuorum::needsAll)) {
+            provisos.add(", in a phase whose coordinator is live");
+        }
+        if (system.rounds().stream().anyMatch(round -> round.arrival().isPresent())) {
+            provisos.add(", if no message is altered");
+        }
+        if (speaksOfAlive(system, chain)) {
+            provisos.add(", if the live processes were heard in all earlier rounds");
+        }
+        int phases = (chain.links().size() - 1) / system.places().perPhase() + 1;
+        if (phases > PHASES) {
+            provisos.add("; they take " + phases + " phases in a row");
+        }
+        chain.start()
+                .ifPresent(start ->
+                        provisos.add("; they start from \"" + start.name() + "\", which is not shown to recur"));
+        return provisos;
+    }
+
+    private static boolean speaksOfAlive(RoundSystem system, GoodRoundChain chain) {
+        GuidedClaim goal = chain.links().get(chain.links().size() - 1).reached();
+        return Stream.concat(
+                        LiveSetRequirements.conditions(system, chain).stream().map(Condition::formula),
+                        goal.at().stream().map(StatedClaim.At::formula))
+                .anyMatch(it -> Rewriting.functions(it).contains(Vocabulary.ALIVE));
+    }
+
+    private static String joined(Stream<String> bounds) {
+        return bounds.collect(Collectors.joining(" and "));
+    }
+}

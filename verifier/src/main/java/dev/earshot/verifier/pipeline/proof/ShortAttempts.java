@@ -1,0 +1,230 @@
+package dev.earshot.verifier.pipeline.proof;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.session.Memo;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.Prover.Patience;
+import dev.earshot.verifier.smt.SmallGroups;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The cheap work that settles most obligations: a short attempt at a proof, and where that fails, a search of small groups
+ * for a counterexample. If there is none, the attempt is continued. An obligation that is false of its own round is
+ * {@linkplain #composed composed} with the earlier rounds of its phase, and that form is treated in the same way. Obligations
+ * with several alternatives get no short attempt.
+ *
+ * <p>Small groups are searched for a proved obligation too, but only when {@link #small} is asked for it. That is the bounded
+ * check, which often costs many times as much as the proof. Its counterexample overrules the proof.
+ *
+ * <p>Each piece of work is done once, when it is first asked for. Any number of threads may ask.
+ */
+final class ShortAttempts {
+    /** A proof of one form of an obligation. */
+    record ShortProof(ObligationForm form, Outcome.Proved outcome) {}
+
+    /** A search for a proof after its opening strategies. */
+    private record Glance(ProofSearch.Goal goal, Optional<Outcome.Proved> proof, long nanos) {}
+
+    private final Session session;
+    private final Prover prover;
+    private final boolean infers;
+    private final boolean isQuick;
+
+    /** Whether inference had found proofs when these attempts began. Later ones must not change which goals are searched together. */
+    private final boolean hasMemory;
+
+    /** The obligations of single rounds by their premises. */
+    private final Map<List<Labelled>, List<ProofObligation>> alike;
+
+    private final Memo<ObligationForm, Optional<Outcome.Proved>> recalled = new Memo<>(this::recall);
+    private final Memo<ObligationForm, Glance> glances = new Memo<>(this::glance);
+    private final Memo<ObligationForm, Optional<ShortProof>> continued = new Memo<>(this::continueProof);
+    private final Memo<ObligationForm, SmallGroups> searchedAlone = new Memo<>(this::searchAlone);
+    private final Memo<List<Labelled>, List<SmallGroups>> searchedTogether = new Memo<>(this::searchTogether);
+
+    /**
+     * @param infers whether inference follows, which cuts a composed form for less than most strategies cost
+     * @param isQuick whether no proof is wanted
+     */
+    ShortAttempts(Session session, Prover prover, List<ProofObligation> obligations, boolean infers, boolean isQuick) {
+        this.session = session;
+        this.prover = prover;
+        this.infers = infers;
+        this.isQuick = isQuick;
+        this.hasMemory = !session.memory().isEmpty();
+        this.alike = obligations.stream()
+                .filter(ShortAttempts::appliesTo)
+                .collect(
+                        Collectors.groupingBy(each -> each.alternatives().get(0).hypotheses()));
+    }
+
+    static boolean appliesTo(ProofObligation obligation) {
+        return obligation.alternatives().size() == 1;
+    }
+
+    /** A short proof of the obligation, unless the bounded check has overruled it. One from inference comes first. */
+    Optional<ShortProof> proof(ProofObligation obligation) {
+        return inferred(obligation)
+                .or(() -> standing(lastForm(obligation)))
+                .or(() -> continued.of(lastForm(obligation)));
+    }
+
+    /** The proof that the search for invariants has found from fewer hypotheses, unless it is overruled. */
+    Optional<ShortProof> inferred(ProofObligation obligation) {
+        return recalledForms(obligation)
+                .flatMap(form -> standing(form).stream())
+                .findFirst();
+    }
+
+    /** A counterexample to the last form of the obligation that there is to try. */
+    Optional<Outcome.Refuted> counterexample(ProofObligation obligation) {
+        return inferred(obligation).isPresent() ? Optional.empty() : counterexampleTo(lastForm(obligation));
+    }
+
+    /** The composed form of an obligation, if a group refutes its own round. */
+    Optional<ComposedObligation> composed(ProofObligation single) {
+        return counterexampleTo(new ObligationForm(single))
+                .flatMap(any -> session.composed().of(single));
+    }
+
+    ObligationForm lastForm(ProofObligation single) {
+        return new ObligationForm(single, composed(single));
+    }
+
+    /** The search of the small groups of a form, which is done now unless it was. */
+    Optional<SmallGroups> small(ObligationForm form) {
+        if (!appliesTo(form.single())) {
+            return Optional.empty();
+        }
+        List<Labelled> premises = form.sequent().hypotheses();
+        return Optional.of(
+                isSearchedTogether(form)
+                        ? searchedTogether.of(premises).get(together(premises).indexOf(form))
+                        : searchedAlone.of(form));
+    }
+
+    /**
+     * Searches the small groups of a form, and then its proof.
+     *
+     * @param mayGoOn is asked before the long attempts
+     */
+    Outcome prove(ObligationForm form, Patience patience, BooleanSupplier mayGoOn) {
+        return glances.of(form)
+                .goal()
+                .prove(small(form).orElseThrow(), isLeftToInference(form) ? Patience.LITTLE : patience, mayGoOn);
+    }
+
+    boolean isLeftToInference(ObligationForm form) {
+        return infers && form.composed().isPresent();
+    }
+
+    /** How long the short attempt at its own round has taken. */
+    long nanos(ProofObligation obligation) {
+        ObligationForm own = new ObligationForm(obligation);
+        return glances.has(own) ? glances.of(own).nanos() : 0;
+    }
+
+    private Optional<ShortProof> standing(ObligationForm form) {
+        return proofOf(form).filter(any -> counterexampleTo(form).isEmpty()).map(it -> new ShortProof(form, it));
+    }
+
+    private Optional<Outcome.Proved> proofOf(ObligationForm form) {
+        return isQuick || !appliesTo(form.single())
+                ? Optional.empty()
+                : recalled.of(form).or(() -> glances.of(form).proof());
+    }
+
+    private Optional<Outcome.Refuted> counterexampleTo(ObligationForm form) {
+        return proofOf(form).isPresent() && !isSearched(form)
+                ? Optional.empty()
+                : small(form).flatMap(SmallGroups::refuted);
+    }
+
+    private boolean isSearched(ObligationForm form) {
+        return isSearchedTogether(form) ? searchedTogether.has(form.sequent().hypotheses()) : searchedAlone.has(form);
+    }
+
+    /**
+     * One search covers all goals of a round for which no counterexample is expected. Composed forms seldom have the same
+     * premises. Where inference has proved the composed form alone, the single round is not even tried.
+     */
+    private boolean isSearchedTogether(ObligationForm form) {
+        return form.composed().isEmpty()
+                && (isQuick
+                        || recalledForms(form.single())
+                                .findFirst()
+                                .map(form::equals)
+                                .orElseGet(() -> proofOf(form).isPresent()));
+    }
+
+    private List<ObligationForm> together(List<Labelled> premises) {
+        return alike.getOrDefault(premises, List.of()).stream()
+                .map(ObligationForm::new)
+                .filter(this::isSearchedTogether)
+                .toList();
+    }
+
+    private Stream<ObligationForm> recalledForms(ProofObligation obligation) {
+        if (!hasMemory || !appliesTo(obligation)) {
+            return Stream.empty();
+        }
+        return Stream.concat(
+                        Stream.of(new ObligationForm(obligation)),
+                        ObligationForm.composed(obligation, session).stream())
+                .filter(form -> recalled.of(form).isPresent());
+    }
+
+    private Optional<Outcome.Proved> recall(ObligationForm form) {
+        return !hasMemory || form.single().kind() == Obligation.Kind.POSSIBLE
+                ? Optional.empty()
+                : session.memory().recalled(form.sequent());
+    }
+
+    private Glance glance(ObligationForm form) {
+        long start = System.nanoTime();
+        Sequent sequent = form.sequent();
+        ProofSearch.Goal goal = new ProofSearch.Goal(
+                prover, sequent, isLeftToInference(form) ? ProofStrategy.beforeCutting(sequent) : ProofStrategy.TABLE);
+        return new Glance(goal, goal.glance(), System.nanoTime() - start);
+    }
+
+    private Optional<ShortProof> continueProof(ObligationForm form) {
+        if (isQuick
+                || !appliesTo(form.single())
+                || isLeftToInference(form)
+                || counterexampleTo(form).isPresent()) {
+            return Optional.empty();
+        }
+        return glances.of(form).goal().persist().map(it -> new ShortProof(form, it));
+    }
+
+    private SmallGroups searchAlone(ObligationForm form) {
+        int least = session.groups().least();
+        if (proofOf(form).isEmpty()) {
+            // the counterexample that is shown of a composed form is searched anew, with all fields
+            return prover.suspected(form.sequent(), least, form.composed().isEmpty());
+        }
+        return recalled.of(form).isPresent()
+                ? prover.screenedAgain(form.sequent(), least)
+                : prover.screened(form.sequent(), least);
+    }
+
+    private List<SmallGroups> searchTogether(List<Labelled> premises) {
+        return prover.searched(
+                together(premises).stream().map(ObligationForm::sequent).toList(),
+                session.groups().least());
+    }
+}

@@ -1,5 +1,0 @@
-/** Decides the proof obligations of one transition system. */
-@NullMarked
-package dev.earshot.verifier.proof;
-
-import org.jspecify.annotations.NullMarked;

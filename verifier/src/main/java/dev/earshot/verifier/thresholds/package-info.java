@@ -1,5 +1,0 @@
-/** Derives the condition on the parameters under which an algorithm is safe. */
-@NullMarked
-package dev.earshot.verifier.thresholds;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,152 @@
+package dev.earshot.verifier.variation.thresholds;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.counterexample.blocks.BlockBounds;
+import dev.earshot.verifier.counterexample.blocks.BlockSearch;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds values of n and the parameters at which a run breaks a claim. It asks three blocks, and four if those have no run.
+ *
+ * @param <P> the processes
+ */
+final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoCloseable {
+    private static final int PHASES = 2;
+    private static final int LARGEST = 100;
+    private static final long UNITS = 3_000_000;
+
+    /** So many random points are tried under one condition. */
+    private static final int SAMPLES = 24;
+
+    /** The sample ends early after so many points without a run, which take longer. */
+    private static final int SAFE_SAMPLES = 6;
+
+    private final List<BlockSearch<P>> searches;
+    private final List<Inequality> ranges;
+
+    /** The parameters, and then n. */
+    private final List<Term> variables;
+
+    /** In a fixed random order. */
+    private final List<int[]> untried;
+
+    /** @param ranges bound the parameters, besides the system's constraints */
+    UnsafePointSearch(
+            Prover prover,
+            Protocol<P> protocol,
+            RoundSystem system,
+            Set<String> claims,
+            List<Inequality> ranges,
+            PointGrid grid) {
+        int rounds = system.places().opening() + PHASES * system.places().perPhase();
+        int largest = Math.max(LARGEST, grid.largestValue());
+        this.searches = IntStream.of(3, 4)
+                .mapToObj(blocks -> new BlockSearch<>(
+                        prover, protocol, system, claims, new BlockBounds(blocks, rounds, largest, UNITS)))
+                .toList();
+        this.ranges = new ArrayList<>(ranges);
+        int largestGroup = Math.max(LARGEST, grid.largestGroup());
+        if (largest > largestGroup) {
+            // the bound was raised for a parameter, and a run among so many processes could not be executed
+            List<Integer> factors =
+                    new ArrayList<>(Collections.nCopies(system.parameters().size(), 0));
+            factors.add(-1);
+            this.ranges.add(new Inequality(factors, -largestGroup));
+        }
+        this.variables = Stream.concat(system.parameters().stream().map(it -> Terms.apply(it)), Stream.of(Terms.n()))
+                .toList();
+        this.untried = new ArrayList<>(grid.points());
+        Collections.shuffle(untried, new Random(0));
+    }
+
+    /**
+     * Some runs at points that the condition allows; none only if the search of all its points finds none. Left to itself, the
+     * solver gives points in a corner, which rule out few other conditions. So random points are tried first.
+     */
+    List<Trace> runsUnder(List<Inequality> condition) {
+        List<Trace> runs = new ArrayList<>();
+        int safe = 0;
+        Iterator<int[]> points = untried.iterator();
+        while (points.hasNext() && runs.size() < SAMPLES && safe < SAFE_SAMPLES) {
+            int[] point = points.next();
+            if (condition.stream().allMatch(it -> it.allows(point))) {
+                points.remove();
+                Optional<BlockSearch.Refutation> found = searches.get(0).anyOfOneSize(exactly(point));
+                found.ifPresent(it -> runs.add(it.run()));
+                safe += found.isPresent() ? 0 : 1;
+            }
+        }
+        return runs.isEmpty()
+                ? first(search -> search.any(formula(condition))).stream().toList()
+                : runs;
+    }
+
+    /**
+     * The smallest run in which one inequality of the condition fails by one, and the others hold. With a threshold of 0,
+     * code often throws on an empty mailbox. That does not show why the inequality is needed, so a run against a claim with
+     * positive parameters is preferred to it.
+     */
+    Optional<Trace> runIfWeakened(List<Inequality> condition, Inequality weakened) {
+        Term others =
+                formula(condition.stream().filter(it -> !it.equals(weakened)).toList());
+        Term missed = Terms.and(others, weakened.justMissed(variables));
+        Optional<Trace> smallest = first(search -> search.smallest(missed));
+        if (smallest.filter(UnsafePointSearch::throwsInCode).isEmpty()) {
+            return smallest;
+        }
+        Term positive = Terms.and(
+                variables.stream().map(it -> Terms.ge(it, Terms.integer(1))).toList());
+        return first(search -> search.smallest(Terms.and(missed, positive)))
+                .filter(run -> !throwsInCode(run))
+                .or(() -> smallest);
+    }
+
+    private static boolean throwsInCode(Trace run) {
+        return run.violation().orElseThrow().claim().equals(Violation.DEFINEDNESS);
+    }
+
+    /** The solver's effort so far. */
+    long effort() {
+        return searches.stream().mapToLong(BlockSearch::effort).sum();
+    }
+
+    private Term exactly(int[] point) {
+        return Terms.and(IntStream.range(0, point.length)
+                .mapToObj(i -> Terms.eq(variables.get(i), Terms.integer(point[i])))
+                .toList());
+    }
+
+    private Term formula(List<Inequality> condition) {
+        return Terms.and(Stream.concat(ranges.stream(), condition.stream())
+                .map(it -> it.formula(variables))
+                .toList());
+    }
+
+    private Optional<Trace> first(Function<BlockSearch<P>, Optional<BlockSearch.Refutation>> question) {
+        return searches.stream()
+                .flatMap(search -> question.apply(search).stream())
+                .map(BlockSearch.Refutation::run)
+                .findFirst();
+    }
+
+    @Override
+    public void close() {
+        searches.forEach(BlockSearch::close);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.earshot.verifier.pipeline.composition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.OperationOrigin;
+import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.SequentialCompositionFacts;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The verifier's model keeps its data in fields, and the released records are views of it. */
+class ModelTest {
+    private final RoundSystem sequence = Reader.create()
+            .read(Protocol.of(() -> new Toys.Bits(1, 1)))
+            .orElseThrow()
+            .model();
+
+    private RoundSystem copied(SequentialCompositionFacts sequencing) {
+        RoundSystem it = sequence;
+        return new RoundSystem(
+                it.name(),
+                it.variables(),
+                it.parameters(),
+                it.constraints(),
+                it.initial(),
+                new ArrayList<>(it.rounds()),
+                it.presence(),
+                it.assumptions(),
+                it.enforced(),
+                new ArrayList<>(it.claims()),
+                it.terminations(),
+                sequencing);
+    }
+
+    private List<String> obligations(RoundSystem system) {
+        return Obligations.of(system).stream().map(ProofObligation::name).toList();
+    }
+
+    @Test
+    void a_copy_keeps_every_obligation_and_another_order_of_rounds_is_another_system() {
+        RoundSystem withoutOpening =
+                copied(SequentialCompositionFacts.of(0, sequence.rounds().size(), List.of()));
+
+        assertThat(obligations(copied(sequence.sequencing()))).isEqualTo(obligations(sequence));
+        assertThat(obligations(withoutOpening)).isNotEqualTo(obligations(sequence));
+        assertThat(withoutOpening).isNotEqualTo(sequence);
+    }
+
+    @Test
+    void a_round_trip_through_the_released_records_loses_nothing() {
+        assertThat(sequence.sequencing().handovers()).isNotEmpty();
+        assertThat(sequence.places().opening()).isPositive();
+        assertThat(sequence.view().model()).isEqualTo(sequence);
+        assertThat(sequence.view().unguided().model()).isEqualTo(sequence.unguided());
+        assertThat(Obligations.of(sequence))
+                .anyMatch(it -> it.origin() != OperationOrigin.STATEMENT)
+                .allMatch(it -> it.view().model().equals(it));
+    }
+}
