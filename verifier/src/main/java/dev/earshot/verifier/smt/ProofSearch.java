@@ -251,7 +251,7 @@ public final class ProofSearch {
             return failed == null ? contributors : failed.contributors();
         }
 
-        /** The proof, if one of the {@linkplain ProofStrategy#opening opening strategies} finds it. */
+        /** The proof, if one of the opening strategies finds it. */
         public Optional<Outcome.Proved> glance() {
             if (failed == null && proof == null) {
                 ProofSearch search = prover.newSearch(units -> spent.accept(units));
