@@ -246,7 +246,7 @@ class BesideRefutationTest {
 
         assertThat(events).contains("shown few are heard");
         assertThat(events.subList(events.indexOf("shown few are heard"), events.size()))
-                .anyMatch(event -> event.startsWith("decided ") && event.contains("few are heard"));
+                .anyMatch(event -> event.startsWith("decided ") && event.contains("not negative"));
     }
 
     @Tag("medium")
