@@ -113,10 +113,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
         int stopped = scheduler.stoppedByClock();
-        boolean isFinal = asked.isEmpty()
-                && !setup.options().quick()
-                && !verdicts.areProofsWithheld()
-                && model.falseInvariants().isEmpty();
+        boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
         ReportNotes notes = ReportNotes.of(model.composition().notes())
                 .and(model.subject().reading().notes())
                 .and(AuxiliaryInvariants.notes(system))
@@ -124,7 +121,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 .and(provisional.notes())
                 .and(checks.notes(RequiredCheck.Target.PROOFS))
                 .and(closingNotes(model, verdicts.claims(), stopped))
-                .and(attempt.lemmaFile().close(proofs, isFinal));
+                .and(attempt.lemmaFile()
+                        .close(proofs, isFinal, !model.falseInvariants().isEmpty()));
         List<LivenessRequirements> liveness = isPart
                 ? List.of()
                 : new LivenessTasks(proofs.context(), proofs.decisions(), model.closingRules())

@@ -138,8 +138,9 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
      * the file is only added to.
      *
      * @param isFinal whether all claims were asked for, and the checks have ended without a doubt
+     * @param hasFalseInvariant whether the proofs leave one out, which counts as an open claim
      */
-    List<String> close(SystemProofs<P> proofs, boolean isFinal) {
+    List<String> close(SystemProofs<P> proofs, boolean isFinal, boolean hasFalseInvariant) {
         if (folder.isEmpty()) {
             return List.of();
         }
@@ -148,7 +149,7 @@ final class SavedLemmas<P extends RoundProcess<?, ?>> {
                 && isFinal
                 && !(text.isEmpty() && proofs.context().lemmas.isEmpty())) {
             String next = proofs.context().lemmas.text(stated.protocol, stated.system);
-            if (!proofs.isAllProved()
+            if ((hasFalseInvariant || !proofs.isAllProved())
                     && !next.lines().toList().containsAll(text.lines().toList())) {
                 return List.of(name + " is not replaced while a claim is open, since it would lose lemmas");
             }
