@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Goals;
@@ -11,6 +12,7 @@ import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,9 +32,11 @@ final class FalseInvariants {
      */
     static List<ClaimReport> among(Map<String, Trace> broken, ObligationContext<?> context) {
         RoundSystem system = context.system;
-        Set<String> goals = Goals.of(context.protocol.spec());
+        Set<String> kept = new HashSet<>(Goals.of(context.protocol.spec()));
+        // the proofs of told results rest on irrevocability, also where it is stated as a lemma
+        kept.addAll(ResultNotes.names(context.protocol.spec().claims(), ResultNotes::justifiesTelling));
         List<GuidedClaim> refuted = system.claims().stream()
-                .filter(claim -> (claim.isInvariant() || claim.isLemma()) && !goals.contains(claim.name()))
+                .filter(claim -> (claim.isInvariant() || claim.isLemma()) && !kept.contains(claim.name()))
                 .filter(claim -> broken.containsKey(claim.name()))
                 .toList();
         boolean othersRemain =
@@ -44,12 +48,15 @@ final class FalseInvariants {
                 : List.of();
     }
 
-    /** Inference has to replace what is left out. The proofs that a sequence takes from its parts rest on all their invariants. */
+    /**
+     * Inference has to replace what is left out. A sequence has the goals of its parts among its invariants, and takes
+     * proofs from the parts that rest on all of these.
+     */
     private static boolean mayLeaveOut(ObligationContext<?> context) {
         return context.inference == VerificationBackend.InferenceMode.PROVE
                 && !context.options.quick()
                 && !context.scheduler.isCancelled()
-                && context.system.settled().isEmpty();
+                && !ProtocolStructure.whole(context.protocol).isSequence();
     }
 
     private static ClaimReport verdict(GuidedClaim claim, Trace run, ObligationContext<?> context) {

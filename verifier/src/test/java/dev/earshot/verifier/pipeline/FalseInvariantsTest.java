@@ -2,6 +2,11 @@ package dev.earshot.verifier.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
@@ -14,9 +19,11 @@ import dev.earshot.verifier.pipeline.ProofStagesTest.Crowd;
 import dev.earshot.verifier.pipeline.ProofStagesTest.Twins;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("medium")
 class FalseInvariantsTest {
@@ -87,6 +94,46 @@ class FalseInvariantsTest {
         assertThat(closingLine(report))
                 .endsWith(
                         "; 1 more claim is refuted; proved without the false invariants for all n: \"not negative\"\n");
+    }
+
+    /** All decide the same, and then all decide otherwise. */
+    static final class Fickle extends DecidingProcess<Boolean, Boolean> {
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Flip());
+        }
+
+        final class Flip extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(true);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                decide(round() == 0);
+            }
+        }
+    }
+
+    @Test
+    void irrevocability_is_not_left_out_even_as_a_lemma() {
+        Report report = verifier.verify(Protocol.of(Fickle::new, spec -> {
+            spec.lemma("irrevocability", Consensus.irrevocability());
+            spec.property("agreement", Consensus.agreement());
+        }));
+
+        assertThat(verdict(report, "irrevocability")).isInstanceOf(Verdict.Refuted.class);
+        assertThat(verdict(report, "agreement").isGood()).isFalse();
+    }
+
+    @Test
+    void the_lemmas_that_replace_a_false_invariant_are_saved(@TempDir Path folder) {
+        assertThat(verifier.withLemmas(folder, true).verify(STALE).exitCode()).isEqualTo(1);
+        assertThat(folder).isNotEmptyDirectory();
     }
 
     @Test
