@@ -8,12 +8,16 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.drafts.QueuedValues;
+import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +106,45 @@ class FailedInferenceTest {
                 .verify(Protocol.of(Lease::new, spec -> spec.property("never expired", g -> g.none(p -> p.expired))));
 
         assertThat(told.events).startsWith("Tick keeps: never expired", "a step");
+    }
+
+    @Tag("medium")
+    @Test
+    void the_long_attempts_that_have_waited_for_inference_are_made_after_it() {
+        Options toy = ToyBudget.options();
+        // this tier has no short strategy
+        Settings onlyLong = new Settings(
+                List.of(new Settings.Attempt(Tier.EAGER, Effort.USUAL, 0)),
+                toy.proving().finite(),
+                1,
+                3,
+                3);
+        Options options = new Options(
+                onlyLong,
+                toy.running(),
+                toy.runningInAll(),
+                toy.runningTogether(),
+                toy.largestRun(),
+                toy.phases(),
+                toy.validationCases(),
+                toy.validationSeed(),
+                toy.states(),
+                toy.threads(),
+                toy.quick());
+        Told told = new Told();
+
+        Report report = new Verifier(options, told, Reader.create())
+                .inferring(true)
+                .verify(Protocol.of(Lease::new, spec -> {
+                    spec.property("never expired", g -> g.none(p -> p.expired));
+                    spec.step("time passes", (before, after) -> after.forAll(p -> p.ticks >= before.at(p).ticks));
+                }));
+
+        assertThat(told.events).startsWith("Tick keeps: never expired");
+        assertThat(report.claims())
+                .filteredOn(claim -> !claim.verdict().isGood())
+                .extracting(Report.ClaimReport::name)
+                .containsExactly("never expired");
     }
 
     private static List<String> verdicts(Report report) {
