@@ -191,7 +191,9 @@ public final class Decided implements AutoCloseable {
     /** Tells what was decided when the process is told to end. */
     synchronized void tell() {
         isInterrupted = true;
-        say("interrupted: " + protocol + " has no verdict; " + Words.count(lines.size(), "obligation")
+        say("interrupted: " + protocol + " has no verdict"
+                + printed.map(claim -> " besides the refutation of \"" + claim + '"')
+                        .orElse("") + "; " + Words.count(lines.size(), "obligation")
                 + " decided"
                 + (inferred.claims() == 0 ? "" : ", " + Words.count(inferred.claims(), "claim") + " closed")
                 + "\n" + openObligations());

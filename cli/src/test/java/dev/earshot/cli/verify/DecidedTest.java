@@ -82,6 +82,7 @@ class DecidedTest {
     void a_run_on_stdout_does_not_hide_that_against_another_claim() {
         assertThat(interrupted(DecidedTest::twoFalseClaims, UnaryOperator.identity(), it -> it.printed("assumed")))
                 .contains("REFUTED  OneThirdRule.claimed\n", "1 Vote")
+                .startsWith("interrupted: OneThirdRule has no verdict besides the refutation of \"assumed\"; ")
                 .doesNotContain("REFUTED  OneThirdRule.assumed");
     }
 

@@ -7,7 +7,7 @@ import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.Map;
 
 /**
- * Sets the proofs against the runs that the searches have found. The first exploration runs beside the proofs in every
+ * Sets the proofs against the runs that the searches have found. The first exploration runs in every
  * verification, also where all of them succeed.
  */
 final class SearchedRunCrossCheck implements CrossCheck {
