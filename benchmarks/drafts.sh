@@ -26,16 +26,8 @@ sources_of() {
   fi
 }
 
-class_of() {
-  echo "$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$1")$(basename "$1" .java)"
-}
-
 compiled() {
   javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/classes" "$@" >>"$reports/javac.txt" 2>&1
-}
-
-cpu_of() {
-  awk -v ticks="$(getconf CLK_TCK)" '{ print ($14 + $15) / ticks }' "/proc/$1/stat" 2>/dev/null || :
 }
 
 # Verifies the class $1, and notes the CPU time at which it first names an open goal.

@@ -43,3 +43,13 @@ corpus_sources() {
 print_row() {
   printf '| %s | %.1f |\n' "$1" "$cpu"
 }
+
+# Prints the class of the source file $1.
+class_of() {
+  echo "$(sed -n 's/^package  *\([^ ;]*\) *;.*/\1./p' "$1")$(basename "$1" .java)"
+}
+
+# Prints the CPU seconds that the process $1 has used so far.
+cpu_of() {
+  awk -v ticks="$(getconf CLK_TCK)" '{ print ($14 + $15) / ticks }' "/proc/$1/stat" 2>/dev/null || :
+}
