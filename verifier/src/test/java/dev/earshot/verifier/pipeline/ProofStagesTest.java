@@ -78,7 +78,7 @@ class ProofStagesTest {
                                 .isEqualTo("no proof was attempted, since a run breaks \"few are heard\""));
     }
 
-    /** The events of a verification on one thread, in their order. */
+    /** The events of a verification, in their order. */
     private static final class Events implements Progress {
         final List<String> all = new CopyOnWriteArrayList<>();
 
@@ -122,10 +122,10 @@ class ProofStagesTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Count());
+            return List.of(new Raise());
         }
 
-        final class Count extends Round<Integer> {
+        final class Raise extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {
                 out.broadcast(0);
@@ -151,7 +151,7 @@ class ProofStagesTest {
         Events events = new Events();
 
         assertThat(events.of(TOO_WEAK, true).exitCode()).isZero();
-        assertThat(events.all).startsWith("step: Count keeps: never differed", "inference", "bounded check");
+        assertThat(events.all).startsWith("step: Raise keeps: never differed", "inference", "bounded check");
     }
 
     @Tag("medium")
@@ -160,7 +160,7 @@ class ProofStagesTest {
         Events events = new Events();
 
         assertThat(events.of(TOO_WEAK, false).exitCode()).isEqualTo(2);
-        assertThat(events.all).startsWith("step: Count keeps: never differed").endsWith("bounded check");
+        assertThat(events.all).startsWith("step: Raise keeps: never differed").endsWith("bounded check");
     }
 
     @Tag("medium")
