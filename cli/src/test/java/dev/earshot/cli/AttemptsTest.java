@@ -102,7 +102,7 @@ class AttemptsTest {
         assertThat(lines.stream().map(Line::brief))
                 .contains(
                         "proofs search groups/small found",
-                        "runs search first/explicit/first-phases none",
+                        "runs search runs/first-exploration none",
                         "inference search induction/step found",
                         "inference strategy short/models proved",
                         "inference conjecture basics proved",
@@ -140,7 +140,7 @@ class AttemptsTest {
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(lines("a.tsv"))
                 .contains(new Line(
-                        "Relay", "runs", "search", "first/explicit/first-phases", "\\=a\\tis fine", "found", 0, ""));
+                        "Relay", "runs", "search", "runs/first-exploration", "\\=a\\tis fine", "found", 0, ""));
         assertThat(lines("a.tsv").stream().map(Line::brief)).endsWith("verification total  refuted");
     }
 

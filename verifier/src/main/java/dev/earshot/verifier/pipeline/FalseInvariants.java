@@ -6,7 +6,6 @@ import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.obligation.VerdictScopeBuilder;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
@@ -49,12 +48,10 @@ final class FalseInvariants {
     }
 
     /**
-     * Inference has to replace what is left out. A sequence has the goals of its parts among its invariants, and takes
-     * proofs from the parts that rest on all of these.
+     * A sequence has the goals of its parts among its invariants, and takes proofs from the parts that rest on all of these.
      */
     private static boolean mayLeaveOut(ObligationContext<?> context) {
-        return context.inference == VerificationBackend.InferenceMode.PROVE
-                && !context.options.quick()
+        return !context.options.quick()
                 && !context.scheduler.isCancelled()
                 && !ProtocolStructure.whole(context.protocol).isSequence();
     }

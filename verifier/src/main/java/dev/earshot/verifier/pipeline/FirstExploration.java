@@ -52,7 +52,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
 
     private FirstExploration(ObligationContext<P> context, boolean usesStore) {
         this.context = context;
-        this.runs = context.searches(context.system, () -> false, this::refuted);
+        this.runs = context.searches(context.system, this::refuted);
         this.claims = runs.open();
         Map<String, Unbroken> stored = new LinkedHashMap<>();
         if (usesStore) {
@@ -66,7 +66,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Explores the smallest groups on this thread, and shows the first run that they have. The rest of the exploration
+     * Explores the smallest groups on this thread, and shows a run that makes the algorithm wrong. The rest of the exploration
      * is not queued yet.
      */
     static <P extends RoundProcess<?, ?>> FirstExploration<P> ofSmallestGroups(
@@ -89,7 +89,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
             runs.exploreUpTo(claims, n);
             first.showIfOfGoal(runs.broken());
         }
-        first.show(runs.broken());
+        first.showIfAlgorithmIsWrong(runs.broken());
         runs.broken().forEach(context::tellRefuted);
     }
 
@@ -139,8 +139,8 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
             Workers.result(exploring);
             return runs;
         }
-        RunSearches<P> again = context.searches(context.system, () -> false, context::tellRefuted);
-        again.first(again.open(), Integer.MAX_VALUE);
+        RunSearches<P> again = context.searches(context.system, context::tellRefuted);
+        again.exploreUpTo(again.open(), Integer.MAX_VALUE);
         return again;
     }
 
@@ -153,7 +153,7 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     /** Explores the claims that the store does not have, and returns how far. */
     private Map<String, Unbroken> exploreLargerGroups() {
         tellsAtOnce = true;
-        Unbroken found = new Unbroken(runs.first(claims, largest));
+        Unbroken found = new Unbroken(runs.exploreUpTo(claims, largest));
         return claims.stream().collect(Collectors.toMap(claim -> claim, claim -> found));
     }
 

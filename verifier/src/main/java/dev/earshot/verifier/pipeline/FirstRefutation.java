@@ -9,6 +9,7 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import dev.earshot.verifier.transition.GuidedClaim;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,28 +25,39 @@ final class FirstRefutation {
 
     private final ObligationContext<?> context;
     private final String className;
+    private final Map<String, Trace> postponed = new HashMap<>();
     private boolean isShown;
 
-    /** @param isShown whether a run against an invariant that is left out has been shown */
-    FirstRefutation(ObligationContext<?> context, boolean isShown) {
-        this.isShown = isShown;
+    /** @param context has all stated claims, also the invariants that are left out later */
+    FirstRefutation(ObligationContext<?> context) {
         this.context = context;
         this.className = context.protocol.type().getName();
     }
 
-    /** Shows a run against a property, a step or a termination. Only such a run says that the algorithm is wrong. */
+    /** Keeps the runs against invariants that are left out. They wait for the cheap searches for a run against a goal. */
+    void postpone(Map<String, Trace> broken) {
+        postponed.putAll(broken);
+    }
+
+    /** Shows a run against a property, a step or a termination. */
     void showIfOfGoal(Map<String, Trace> broken) {
         Stream<Claim> terminations = context.system.terminations().stream()
                 .map(chain -> new Claim(chain.name(), "termination", ApiTypeFactory.place(className, chain.where())));
         show(Stream.concat(stated(false), terminations), broken);
     }
 
-    /** Shows one of the runs: against a goal if there is one, else one that throws, else one against an invariant. */
-    void show(Map<String, Trace> broken) {
+    /** Shows a run against a goal if there is one, else one that throws. */
+    void showIfAlgorithmIsWrong(Map<String, Trace> broken) {
         showIfOfGoal(broken);
         String file = context.system.rounds().get(0).where().file();
-        Claim definedness = new Claim(Obligations.DEFINEDNESS, "definedness", new Place(className, file, 0));
-        show(Stream.concat(Stream.of(definedness), stated(true)), broken);
+        show(Stream.of(new Claim(Obligations.DEFINEDNESS, "definedness", new Place(className, file, 0))), broken);
+    }
+
+    /** The same, or else a run against an invariant. */
+    void show(Map<String, Trace> broken) {
+        showIfAlgorithmIsWrong(broken);
+        show(stated(true), postponed);
+        show(stated(true), broken);
     }
 
     private Stream<Claim> stated(boolean isAuxiliary) {

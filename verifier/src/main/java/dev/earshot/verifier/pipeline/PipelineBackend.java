@@ -104,8 +104,8 @@ public final class PipelineBackend implements VerificationBackend {
         CrossCheckRunner checks = new CrossCheckRunner(subject);
         checks.startOnObligations(context);
         checks.startOnProofs(context, claims);
-        RunSearches<?> runs = context.searches(context.system, () -> false, (claim, run) -> {});
-        runs.first(runs.open(), Integer.MAX_VALUE);
+        RunSearches<?> runs = context.searches(context.system, (claim, run) -> {});
+        runs.exploreUpTo(runs.open(), Integer.MAX_VALUE);
         return checks.await(new ProofsToCheck(
                 context,
                 new ObligationDecisions(Map.of()),

@@ -5,6 +5,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.counterexample.runs.RunSearch;
 import dev.earshot.verifier.counterexample.runs.RunSearches;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
@@ -12,11 +13,11 @@ import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import dev.earshot.verifier.transition.GuidedClaim;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -50,8 +51,15 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final FirstOpenStep openStep;
     private final ObligationProver prover;
 
+    /** The false invariants without which the rest was tried. */
+    private final Set<String> triedWithout = new HashSet<>();
+
     /** Generates the obligations, and reads the lemma file. */
     ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
+        this(model, checks, Optional.empty());
+    }
+
+    private ProofStages(ProofModel<P> model, CrossCheckRunner checks, Optional<FirstRefutation> earlier) {
         VerificationBackend.Setup setup = model.subject().setup();
         boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
         this.stated = model.withObligations();
@@ -60,7 +68,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         this.lemmaFile = new SavedLemmas<>(
                 stated, model.composition().system(), setup.lemmas().filter(any -> infers));
         this.context = infers ? lemmaFile.entry().find().map(stated::with).orElse(stated) : stated;
-        this.refutation = new FirstRefutation(context, !model.falseInvariants().isEmpty());
+        this.refutation = earlier.isPresent() ? earlier.get() : new FirstRefutation(context);
         this.openStep = new FirstOpenStep(context);
         this.prover = context.proofs(context.prover);
     }
@@ -74,10 +82,12 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         Optional<ProofAttempt<P>> proved = during(Attempt.Stage.LEMMAS, () -> proveFromSavedLemmas(exploration))
                 .or(() -> proveShortly(exploration));
         if (proved.isPresent()) {
+            refutation.show(Map.of());
             return new Result<>(model, this, proved.get());
         }
-        if (refutesOnlyInvariants(exploration.broken())) {
-            return runWithout(exploration.broken());
+        Optional<Result<P>> rest = runWithoutFalseInvariants(exploration.broken());
+        if (rest.isPresent()) {
+            return rest.get();
         }
 
         // 3. A small counterexample to induction.
@@ -88,42 +98,50 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         // 4. The cheap searches for runs, and further proofs of what no run breaks.
         boolean expectsInference = searchCheapRuns(exploration);
         RunSearches<P> runs = exploration.await();
-        if (refutesOnlyInvariants(runs.broken())) {
-            return runWithout(runs.broken());
+        rest = runWithoutFalseInvariants(runs.broken());
+        if (rest.isPresent()) {
+            return rest.get();
         }
         ProofAttempt<P> attempt = decide(exploration, expectsInference);
 
-        // 5. Inference, or else advice, and then the long searches for runs.
-        List<Consumer<ProofAttempt<P>>> whileOpen =
-                List.of(this::inferInvariants, this::adviseEarly, this::searchLongerRuns);
-        for (Consumer<ProofAttempt<P>> step : whileOpen) {
-            if (!attempt.isSettled()) {
-                step.accept(attempt);
-                if (refutesOnlyInvariants(runs.broken())) {
-                    return runWithout(runs.broken());
-                }
-            }
+        // 5. Inference, and the long proofs that have waited for it.
+        inferInvariants(attempt);
+        if (expectsInference && runs.broken().isEmpty() && hasNoNewLemmas(attempt)) {
+            attempt.use(prover.withLongAttempts(attempt.proofs().decisions()));
         }
-        refutation.show(runs.broken());
 
-        // 6. The long proofs that have waited for inference, and the bounded check. Proofs with lemmas have had both.
-        if (attempt.proofs().context().equals(context)) {
-            ObligationDecisions decisions = attempt.proofs().decisions();
-            attempt.use(prover.checked(
-                    expectsInference
-                            ? prover.withLongAttempts(decisions, runs.broken().keySet())
-                            : decisions));
+        // 6. The long searches for runs. Advice comes first, since it can make them needless.
+        adviseEarly(attempt);
+        searchLongRuns(attempt);
+        rest = runWithoutFalseInvariants(runs.broken());
+        if (rest.isPresent()) {
+            return rest.get();
+        }
+
+        // 7. The bounded check, the first of the cross-checks. Proofs with new lemmas have had it.
+        if (hasNoNewLemmas(attempt)) {
+            attempt.use(prover.checked(attempt.proofs().decisions()));
         }
         return new Result<>(model, this, attempt);
     }
 
-    private boolean refutesOnlyInvariants(Map<String, Trace> broken) {
-        return !FalseInvariants.among(broken, context).isEmpty();
+    private boolean hasNoNewLemmas(ProofAttempt<P> attempt) {
+        return attempt.proofs().context().equals(context);
     }
 
-    private Result<P> runWithout(Map<String, Trace> broken) {
-        refutation.show(broken);
-        return new ProofStages<>(model.without(FalseInvariants.among(broken, context)), checks).run();
+    /**
+     * Begins again without the invariants that these runs break, if they break nothing else. Where no inference replaces
+     * those invariants, the rest must have short proofs: a counterexample to induction would only show what was left out.
+     */
+    private Optional<Result<P>> runWithoutFalseInvariants(Map<String, Trace> broken) {
+        List<ClaimReport> refuted = FalseInvariants.among(broken, context);
+        if (refuted.isEmpty() || !triedWithout.addAll(broken.keySet())) {
+            return Optional.empty();
+        }
+        refutation.postpone(broken);
+        return Optional.of(new ProofStages<>(model.without(refuted), checks, Optional.of(refutation)))
+                .filter(rest -> infers() || rest.prover.hasShortProofs())
+                .map(ProofStages::run);
     }
 
     /**
@@ -174,6 +192,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (context.options.quick() || !prover.hasShortProofs()) {
             return Optional.empty();
         }
+        refutation.show(Map.of());
         return prover.attempt(() -> checks.startOnObligations(context), context::tellAll)
                 .filter(ObligationDecisions::areProved)
                 .map(decisions -> {
@@ -190,25 +209,22 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private boolean searchCheapRuns(FirstExploration<P> exploration) {
         checks.startOnObligations(context);
         RunSearches<P> runs = exploration.await();
-        if (runs.broken().isEmpty()
-                && !context.options.quick()
-                && prover.firstRefuted(any -> true).isEmpty()) {
-            // a claim that resists its proof is often false in a large group
-            runs.beforeLongProofs();
+        if (runs.broken().isEmpty()) {
+            runs.afterCounterexamples(prover.refuted(this::isOfTermination));
         }
-        refutation.show(runs.minimised());
-        boolean lacksInvariants = mayInfer()
-                && (runs.hasRefutedGoal()
-                        || prover.firstRefuted(ProofObligation::restsOnInvariants)
-                                .isPresent());
-        if (lacksInvariants) {
-            // a run makes most counterexamples to induction needless, and costs less than finding them all
-            runs.expectInference(context.obligations, prover.refuted(this::isOfTermination));
-            refutation.show(runs.minimised());
+        // a run makes most counterexamples to induction needless, and costs less than finding them all
+        runs.searchThrough(RunSearch.BESIDE_COORDINATOR);
+        refutation.show(runs.broken());
+        runs.afterCounterexamples(prover.refuted(runs.broken().keySet()));
+        if (mayInfer()
+                && runs.broken().isEmpty()
+                && prover.firstRefuted(ProofObligation::restsOnInvariants).isPresent()) {
+            return true;
         }
-        runs.afterBoundedCheck(context.obligations, prover.refuted(runs.broken().keySet()), prover::remainder);
-        refutation.show(runs.minimised());
-        return lacksInvariants && runs.broken().isEmpty();
+        // long proofs follow at once, and one that fails costs more than these searches
+        runs.searchThrough(RunSearch.DEEP_EXPLORATION);
+        refutation.show(runs.broken());
+        return false;
     }
 
     /** Decides every obligation. The bounded check waits unless all are proved, since inference may replace the proofs. */
@@ -222,9 +238,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (decisions.areProved()) {
             exploration.storeIfComplete();
             attempt.settle();
-        } else {
-            runs.afterProofs(decisions.failed(context.options), prover::remainder);
         }
+        runs.afterProofs(decisions.failed(context.options));
         return attempt;
     }
 
@@ -277,13 +292,18 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     }
 
     /** The costly searches for runs against the open claims. A refutation is reported without inferred lemmas. */
-    private void searchLongerRuns(ProofAttempt<P> attempt) {
+    private void searchLongRuns(ProofAttempt<P> attempt) {
         RunSearches<P> runs = attempt.runs();
-        refutation.show(runs.minimised());
+        refutation.show(runs.broken());
+        if (attempt.isSettled()
+                || (infers() && !FalseInvariants.among(runs.broken(), context).isEmpty())) {
+            return;
+        }
         if (runs.isUndecided() && !context.scheduler.isCancelled()) {
             context.progress.searchingLongRuns();
         }
-        runs.last(() -> false);
+        runs.complete();
+        refutation.show(runs.broken());
         attempt.note(runs.notes());
         if (!runs.broken().isEmpty()) {
             attempt.use(attempt.firstProofs());

@@ -114,7 +114,7 @@ record ProvisionalVerdicts(
         Map<String, Trace> found = new LinkedHashMap<>();
         for (GuidedClaim assumption : proofs.context().system.assumptions()) {
             if (unproved.contains(assumption.name())) {
-                runs.unenforced(assumption).ifPresent(run -> found.put(assumption.name(), run));
+                runs.witnesses().unenforced(assumption).ifPresent(run -> found.put(assumption.name(), run));
             }
         }
         return found;

@@ -2,7 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
+import dev.earshot.verifier.counterexample.runs.WitnessRuns;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.store.StoredRun;
@@ -49,7 +49,7 @@ final class WitnessSearches<P extends RoundProcess<?, ?>> {
     }
 
     /** The search is given no other claim, so no other is in its key. */
-    private Future<Optional<Trace>> search(String claim, Function<RunSearches<P>, Optional<Trace>> search) {
+    private Future<Optional<Trace>> search(String claim, Function<WitnessRuns, Optional<Trace>> search) {
         return context.scheduler.later(
                 "runs: " + claim,
                 () -> StoredRun.of(
@@ -58,8 +58,9 @@ final class WitnessSearches<P extends RoundProcess<?, ?>> {
                                 claim,
                                 () -> List.of(context.ofRuns(context.system, claim), isThorough)),
                         context.instances.loader()::load,
-                        () -> search.apply(context.searches(
-                                ObligationContext.only(context.system, claim), () -> false, (name, run) -> {}))));
+                        () -> search.apply(
+                                context.searches(ObligationContext.only(context.system, claim), (name, run) -> {})
+                                        .witnesses())));
     }
 
     /** By {@code reachable} claim, a run that reaches it. Waits for these searches. */

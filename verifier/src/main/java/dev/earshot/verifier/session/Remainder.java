@@ -15,10 +15,12 @@ import java.util.stream.Collectors;
 /**
  * Finds the claims that can be proved without the failing invariants. It drops further invariants until the remaining
  * ones are inductive. No run breaks a claim that is proved from these, so no counterexample search is needed for it.
- * Its proofs only steer those searches, so they get a short attempt, and no bounded check.
+ * Its proofs get a short attempt, and no bounded check.
  *
+ * @deprecated a verification leaves out false invariants itself, and cross-checks the proofs of the rest
  * @hidden
  */
+@Deprecated(since = "0.8.0")
 @Internal
 public final class Remainder {
     private final Session session;

@@ -159,6 +159,7 @@ class SessionTest {
 
     @Tag("medium")
     @Test
+    @SuppressWarnings("deprecation")
     void what_holds_without_the_invariants_that_do_not_is_found() {
         Set<String> claims;
         try (Workers workers = new Workers(2, (done, total, task) -> {})) {

@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -72,16 +71,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
 
     @Override
     public Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found) {
-        return search(query, found, () -> false);
-    }
-
-    /** A view of this engine that asks before each size whether to stop. */
-    RunSearchEngine until(BooleanSupplier needless) {
-        return (query, found) -> search(query, found, needless);
-    }
-
-    private Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found, BooleanSupplier needless) {
-        Sweep sweep = new Sweep(query, found, needless);
+        Sweep sweep = new Sweep(query, found);
         switch (query.goal()) {
             case BREAK -> sweep.breaking();
             case THROW -> {
@@ -124,15 +114,13 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
     private final class Sweep {
         private final RunSearchQuery query;
         private final BiConsumer<String, Trace> told;
-        private final BooleanSupplier needless;
         private final Set<String> open;
         private final List<String> limits = new ArrayList<>();
         private OptionalInt cutAt = OptionalInt.empty();
         private long spent;
 
-        Sweep(RunSearchQuery query, BiConsumer<String, Trace> told, BooleanSupplier needless) {
+        Sweep(RunSearchQuery query, BiConsumer<String, Trace> told) {
             this.query = query;
-            this.needless = needless;
             this.told = told;
             this.open = new HashSet<>(query.claims());
         }
@@ -175,9 +163,6 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
             long before = spent;
             for (int n = bounds.fewest(); n <= bounds.most(); n++) {
                 for (int rounds = bounds.shortest(); rounds <= bounds.longest() && !open.isEmpty(); rounds++) {
-                    if (needless.getAsBoolean()) {
-                        return;
-                    }
                     if (spent - before > query.budget().given(findings)) {
                         cutAt = OptionalInt.of(n);
                         limits.add("the solver's search for a run " + what + " reached its budget at n=" + n + " and "

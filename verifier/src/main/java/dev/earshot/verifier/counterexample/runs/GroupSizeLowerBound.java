@@ -25,11 +25,6 @@ final class GroupSizeLowerBound {
         return smallest(decided, obligation -> carries(obligation, claim));
     }
 
-    /** The smallest n to be searched for any claim; absent if no obligation fails. */
-    static OptionalInt ofAll(Map<ProofObligation, ObligationReport> decided) {
-        return smallest(decided, obligation -> true);
-    }
-
     /** The smallest n to be searched for runs that die of an operation; absent if none can. */
     static OptionalInt ofDefinedness(Map<ProofObligation, ObligationReport> decided) {
         return smallest(decided, obligation -> obligation.kind() == Obligation.Kind.DEFINED)

@@ -1,20 +1,16 @@
 package dev.earshot.verifier.counterexample.runs;
 
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.obligation.OperationOrigin;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,105 +19,75 @@ final class OpenClaims {
     private final RoundSystem system;
     private final RunSearchFindings findings;
 
-    private List<ProofObligation> obligations = List.of();
-    private Map<ProofObligation, Integer> screened = Map.of();
-    private Map<ProofObligation, ObligationReport> failed = Map.of();
-    private UnaryOperator<Set<String>> remainder = failing -> Set.of();
+    /** By obligation, the fewest processes in a counterexample to it. */
+    private final Map<ProofObligation, Integer> refuted = new HashMap<>();
 
-    /** The claims that are proved without the invariants that fail; empty until one of those is known. */
-    private Optional<Set<String>> settled = Optional.empty();
+    /** The obligations that have a counterexample, or whose proof failed. */
+    private Map<ProofObligation, ObligationReport> failed = Map.of();
+
+    private boolean isInDoubt = true;
 
     OpenClaims(RoundSystem system, RunSearchFindings findings) {
         this.system = system;
         this.findings = findings;
     }
 
-    void afterScreening(
-            List<ProofObligation> all, Map<ProofObligation, Integer> refuted, UnaryOperator<Set<String>> proving) {
-        obligations = all;
-        screened = refuted;
-        remainder = proving;
+    void afterCounterexamples(Map<ProofObligation, Integer> found) {
+        refuted.putAll(found);
     }
 
-    void afterProofs(Map<ProofObligation, ObligationReport> open, UnaryOperator<Set<String>> proving) {
+    void afterProofs(Map<ProofObligation, ObligationReport> open) {
         failed = open;
-        remainder = proving;
+        isInDoubt = open.keySet().stream().anyMatch(each -> each.isFoundation() || each.restsOnInvariants());
     }
 
-    /** The obligations that have a counterexample, or whose proof failed. */
-    Map<ProofObligation, ObligationReport> failed() {
-        return failed;
-    }
-
-    /** The claims of some of those. */
-    Set<String> failing(Predicate<ProofObligation> which) {
-        return failed.keySet().stream()
-                .filter(which)
-                .map(ProofObligation::claim)
-                .collect(Collectors.toSet());
-    }
-
-    /** Whether a run may explain a failure; none shows that a condition is impossible, or not enforced. */
+    /** Whether a run may explain a missing proof; none shows that a condition is impossible, or not enforced. */
     boolean isInDoubt() {
-        return !failing(each -> each.isFoundation() || each.restsOnInvariants()).isEmpty();
-    }
-
-    /** The claims of the obligations that have a counterexample in a small group. */
-    Set<String> screened() {
-        return screened.keySet().stream().map(ProofObligation::claim).collect(Collectors.toSet());
+        return isInDoubt;
     }
 
     /** The fewest processes in a counterexample to one of these obligations. */
     OptionalInt suspect(Predicate<ProofObligation> which) {
-        return screened.entrySet().stream()
+        return refuted.entrySet().stream()
                 .filter(entry -> which.test(entry.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .min();
     }
 
-    /** Whether something that all claims rest on has a counterexample. */
-    boolean isShaken() {
-        Set<String> failing = screened();
-        return obligations.stream()
-                .filter(ProofObligation::isFoundation)
-                .anyMatch(each ->
-                        failing.contains(each.claim()) || findings.broken().containsKey(each.claim()));
+    /** The fewest processes in a run against the claim; empty if the proofs exclude one. */
+    OptionalInt fewestAgainst(GuidedClaim claim) {
+        return GroupSizeLowerBound.of(claim, failed);
     }
 
-    /** Whether the code of a claim may throw. Only a run that evaluates the claim shows that, even if its formula is proved. */
-    boolean mayClaimThrow() {
-        return Stream.concat(screened.keySet().stream(), failed.keySet().stream())
-                .map(ProofObligation::origin)
-                .anyMatch(origin -> origin == OperationOrigin.STATE_CLAIM || origin == OperationOrigin.STEP_CLAIM);
+    /** The same for a run that throws. */
+    OptionalInt fewestThatThrow() {
+        return GroupSizeLowerBound.ofDefinedness(failed);
     }
 
-    /** Whether a run breaks a property or a step, so that the algorithm is wrong. */
+    /** While the invariants stand, so does every claim that has no failure of its own. */
+    boolean restsOnFailure(GuidedClaim claim) {
+        return Stream.concat(refuted.keySet().stream(), failed.keySet().stream())
+                        .anyMatch(each -> each.isFoundation() || each.claim().equals(claim.name()))
+                || !named(it -> !isGoal(it) && !isOpen(it.name())).isEmpty();
+    }
+
+    /** Whether a run breaks a property or a step. */
     boolean isGoalRefuted() {
-        return !named(claim -> !claim.isInvariant()
-                        && !claim.isLemma()
-                        && findings.broken().containsKey(claim.name()))
-                .isEmpty();
+        return !named(claim -> isGoal(claim) && !isOpen(claim.name())).isEmpty();
     }
 
-    boolean isSettled() {
-        return settled.isPresent();
-    }
-
-    /** Finds out which claims are true although these fail. */
-    void settle(Set<String> failing) {
-        Set<String> all = new HashSet<>(failing);
-        all.addAll(findings.broken().keySet());
-        settled = Optional.of(remainder.apply(all));
-    }
-
-    /** Leaves all claims open that no run breaks, whichever fail. */
-    void leaveUnsettled() {
-        settled = Optional.of(Set.of());
+    /** Whether a run breaks more than invariants and lemmas, which may only be too strong. */
+    boolean isAlgorithmWrong() {
+        return !named(claim -> !isGoal(claim)).containsAll(findings.broken().keySet());
     }
 
     boolean isOpen(String claim) {
-        return !findings.broken().containsKey(claim)
-                && !settled.orElse(Set.of()).contains(claim);
+        return !findings.broken().containsKey(claim);
+    }
+
+    /** The open properties and steps. */
+    Set<String> goals() {
+        return open(OpenClaims::isGoal);
     }
 
     /** The names of those of these claims that a run may break, in the order stated. */
@@ -134,5 +100,9 @@ final class OpenClaims {
                 .filter(which)
                 .map(GuidedClaim::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    static boolean isGoal(GuidedClaim claim) {
+        return !claim.isInvariant() && !claim.isLemma();
     }
 }

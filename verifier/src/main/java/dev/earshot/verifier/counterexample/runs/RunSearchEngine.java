@@ -11,17 +11,6 @@ import java.util.function.BiConsumer;
 
 /** A method of searching runs. Every run that it reports was executed on the real code. */
 interface RunSearchEngine {
-    /** The methods. */
-    enum Kind {
-        EXPLICIT,
-        BOUNDED,
-        SAMPLING,
-        THREE_BLOCKS,
-        COORDINATOR_AND_THREE_BLOCKS,
-        FOUR_BLOCKS,
-        /** As many blocks as the query has processes. */
-        SINGLE_PROCESSES
-    }
 
     /**
      * How far a search came.

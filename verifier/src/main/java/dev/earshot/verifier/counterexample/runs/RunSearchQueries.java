@@ -1,437 +1,226 @@
 package dev.earshot.verifier.counterexample.runs;
 
-import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.verifier.Options;
+import static dev.earshot.verifier.counterexample.runs.RunSearchLimits.LARGEST_EXPLORED;
+
+import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.counterexample.SampledRuns.Stage;
+import dev.earshot.verifier.counterexample.blocks.BlockBounds.Restriction;
 import dev.earshot.verifier.counterexample.runs.RunSearchEngine.Coverage;
+import dev.earshot.verifier.counterexample.runs.RunSearchFindings.Quality;
 import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Bounds;
 import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Budget;
 import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Goal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.List;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 
-/** The goals, bounds and budgets of the rows of {@link RunSearchPlanEntry#TABLE}. For one thread at a time. */
+/** The claims, bounds and budget of each {@link RunSearch}. None is made twice for a claim. For one thread at a time. */
 final class RunSearchQueries {
-    /** The state budget of the first exploration, as a multiple of {@link Options#states}; these states need no clocks. */
-    private static final long FIRST = 20;
-    /** The state budget of an exploration once something has failed, as a multiple of {@link Options#states}. */
-    private static final long DEEP = 100;
-    /** Once a claim is refuted, a group gets no more states than this. */
-    private static final long STATES_ONCE_REFUTED = 10_000;
-    /** The solver then gets this fraction of its budget. */
-    private static final int SHARE_ONCE_REFUTED = 8;
     /** After inference, which has used most of the time that an author waits, the last searches get this fraction. */
     private static final int SHARE_AFTER_INFERENCE = 4;
 
-    private static final int LARGEST_EXPLORED = 5;
-    /** A run against a termination is looked for in the group of its counterexample, and in the next up to this. */
-    private static final int LARGEST_STALLING = 3;
-    /** Where larger groups are the smallest that the constraints allow, the solver does not search their runs. */
-    private static final int LARGEST_LEAST = 10;
+    /** The smallest group with a quorum and a process outside it. */
+    private static final int FEWEST = 3;
 
-    /** The engine of a row. Its runs are among the findings when it returns. */
-    interface QueryRunner {
-        Coverage search(RunSearchQuery query);
-    }
-
-    final BlockQueries blocks;
-
+    private final RunSearchEngines<?> engines;
+    private final RunSearchLimits limits;
     private final RoundSystem system;
-    private final Options options;
-    private final int least;
-    private final RunSearchFindings findings;
-    private final OpenClaims doubts;
-
-    private Set<String> subject = Set.of();
-    private int largestFirst = LARGEST_EXPLORED;
-    /** The first exploration is done with the groups up to this size. */
-    private int doneFirst;
-    /** The effort that has gone into searches for smaller runs. */
-    private long shortening;
-
-    /** Whether the deep explorations wait for inference, which mostly makes them needless. */
-    private boolean isPostponed;
-
-    private boolean expectsInference;
+    private final OpenClaims claims;
+    private final boolean infers;
+    private final Map<RunSearch, Set<String>> asked = new EnumMap<>(RunSearch.class);
+    private final Map<RunSearch, Coverage> covered = new EnumMap<>(RunSearch.class);
     private boolean isAfterInference;
-    private boolean hasSearchedStalls;
 
-    private Coverage explored = Coverage.NONE;
-    private final Map<Stage, Coverage> sampled = new EnumMap<>(Stage.class);
-    private final List<String> solverLimits = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
-
-    RunSearchQueries(RoundSystem system, Options options, int least, RunSearchFindings findings, OpenClaims doubts) {
-        this.system = system;
-        this.options = options;
-        this.least = least;
-        this.findings = findings;
-        this.doubts = doubts;
-        this.blocks = new BlockQueries(system, options, least, findings, doubts);
-    }
-
-    /** Sets the claims of the first exploration or of a search for a witness, and the largest group of the former. */
-    void about(Set<String> claims, int largest) {
-        subject = claims;
-        largestFirst = Math.min(largest, LARGEST_EXPLORED);
-    }
-
-    /** Leaves sampling and the deep explorations to later stages, if the blocks are searched and no run breaks a claim. */
-    void postpone() {
-        expectsInference = true;
-        isPostponed = affordsSampling() && !findings.isRefuted();
+    /** @param infers whether the verification infers invariants, and so examines no open claim beside a refuted goal */
+    RunSearchQueries(RunSearchEngines<?> engines, RunSearchLimits limits, OpenClaims claims, boolean infers) {
+        this.engines = engines;
+        this.limits = limits;
+        this.system = limits.system();
+        this.claims = claims;
+        this.infers = infers;
     }
 
     void afterInference() {
         isAfterInference = true;
     }
 
-    /** The largest group that the budget let the first exploration enter. */
-    int entered() {
-        return Math.min(largestFirst, explored.cutAt().orElse(largestFirst));
+    /** How far the search has come, if it was made. */
+    Optional<Coverage> coverage(RunSearch search) {
+        return Optional.ofNullable(covered.get(search));
     }
 
-    /** What was searched in vain, and which searches their budget ended. */
-    List<String> notes() {
-        List<String> limits = new ArrayList<>();
-        sampled.getOrDefault(lastSample(), Coverage.NONE)
-                .limits()
-                .forEach(how -> limits.add("for the open claims, " + how));
-        limits.addAll(explored.limits());
-        limits.addAll(solverLimits);
-        return doubts.isInDoubt() && !findings.isRefuted() && !limits.isEmpty()
-                ? List.of(String.join("; ", limits))
-                : List.copyOf(notes);
-    }
-
-    /** Goes on with the groups that are not explored yet, unless the budget has ended a smaller one. */
-    void firstPhases(QueryRunner engine) {
-        if (explored.cutAt().isEmpty()) {
-            explore(among(subject), groups(Math.max(least, doneFirst + 1), largestFirst), FIRST, engine);
-        }
-        doneFirst = Math.max(doneFirst, largestFirst);
-    }
-
-    void briefSampleUnlessRefuted(QueryRunner engine) {
-        if (!findings.isRefuted()) {
-            sample(Stage.BRIEF, engine);
-        }
-    }
-
-    void briefSampleUnlessPostponed(QueryRunner engine) {
-        if (!isPostponed) {
-            briefSampleUnlessRefuted(engine);
-        }
-    }
-
-    void stalledTerminations(QueryRunner engine) {
-        if (findings.isRefuted() || hasSearchedStalls) {
+    /** Makes the search, unless what is known makes it needless. */
+    void make(RunSearch search) {
+        if (!claims.isInDoubt() || !isWanted(search)) {
             return;
         }
-        hasSearchedStalls = true;
-        for (GoodRoundChain chain : system.terminations()) {
-            doubts.suspect(each -> each.claim().equals(chain.name()))
-                    .ifPresent(n -> engine.search(new RunSearchQuery(
-                            Goal.STALL,
-                            Set.of(chain.name()),
-                            groups(n, n < LARGEST_STALLING ? n + 1 : n),
-                            Budget.of(FIRST * options.states()))));
+        int fewest = Math.max(FEWEST, limits.least());
+        // each further claim makes a run harder to find, so the harder searches leave out the invariants
+        switch (search) {
+            case STALLED_TERMINATIONS -> system.terminations().forEach(chain -> stall(chain.name()));
+            case THREE_BLOCKS -> amongBlocks(search, withDefinedness(wanted()), 3, Restriction.NONE, limits.share(4));
+            case FOUR_PHASES -> amongFew(search, wanted(), fewest, 4, limits.share(6));
+            case BESIDE_COORDINATOR ->
+                amongBlocks(search, properties(), 4, Restriction.ONE_COORDINATOR, limits.share(4));
+            case BRIEF_SAMPLE -> sample(search, everything(), Stage.BRIEF, Set.of());
+            case DEEP_EXPLORATION -> exploreDeeply();
+            case LARGER_GROUP ->
+                amongFew(search, claims.goals(), Math.max(fewest + 1, LARGEST_EXPLORED), 4, limits.share(6));
+            case SIX_PHASES -> amongFew(search, claims.goals(), fewest, 6, limits.share(2));
+            case FOUR_BLOCKS ->
+                amongBlocks(search, withDefinedness(wanted()), 4, Restriction.NONE, limits.share(lastShare()));
+            case BOUNDED -> solveOpenClaims();
+            case THROWING_CODE ->
+                claims.fewestThatThrow()
+                        .ifPresent(n -> solve(
+                                search,
+                                Goal.THROW,
+                                Set.of(Obligations.DEFINEDNESS),
+                                n,
+                                limits.options().runningInAll()));
+            case THOROUGH_SAMPLE -> sampleThoroughly();
         }
     }
 
-    /** While the invariants stand, so does every claim that has no counterexample of its own. */
-    void screenedClaims(QueryRunner engine) {
-        isPostponed &= !findings.isRefuted();
-        if (isPostponed) {
-            return;
+    /** Once the algorithm is known to be wrong, only searches with small budgets go on for the other claims. */
+    private boolean isWanted(RunSearch search) {
+        boolean isRefuted = engines.findings.isRefuted();
+        boolean seeksFault = limits.affordsLargeGroups() && !claims.isAlgorithmWrong();
+        boolean examinesAll = !(infers && claims.isGoalRefuted());
+        return switch (search) {
+            case STALLED_TERMINATIONS -> !isRefuted;
+            case THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE -> seeksFault;
+            case BESIDE_COORDINATOR -> seeksFault && hasCoordinators();
+            case SIX_PHASES, FOUR_BLOCKS -> seeksFault && !isRefuted;
+            case BRIEF_SAMPLE -> examinesAll && limits.affordsSampling();
+            case DEEP_EXPLORATION ->
+                isRefuted || coverage(RunSearch.FOUR_PHASES).stream().allMatch(Coverage.INEXPRESSIBLE::equals);
+            case BOUNDED -> examinesAll;
+            case THROWING_CODE -> true;
+        };
+    }
+
+    private boolean hasCoordinators() {
+        return system.rounds().stream()
+                .flatMap(round -> Rewriting.functions(round.formula()).stream())
+                .anyMatch(function -> function.role() == Role.COORDINATOR);
+    }
+
+    /** Beside a false invariant, the question is whether the algorithm is wrong. */
+    private Set<String> wanted() {
+        return engines.findings.isRefuted() ? claims.goals() : claims.open(any -> true);
+    }
+
+    private Set<String> properties() {
+        return claims.open(claim -> claim.kind() == StatedClaim.Kind.PROPERTY);
+    }
+
+    private Set<String> everything() {
+        Set<String> all = claims.open(any -> true);
+        system.terminations().forEach(chain -> all.add(chain.name()));
+        return withDefinedness(all);
+    }
+
+    private static Set<String> withDefinedness(Set<String> names) {
+        Set<String> all = new LinkedHashSet<>(names);
+        all.add(Obligations.DEFINEDNESS);
+        return all;
+    }
+
+    private int lastShare() {
+        return isAfterInference ? SHARE_AFTER_INFERENCE : 1;
+    }
+
+    private void stall(String termination) {
+        claims.suspect(each -> each.claim().equals(termination)).ifPresent(n -> {
+            Bounds groups = limits.groups(n, n < FEWEST ? n + 1 : n);
+            Budget states = Budget.of(limits.firstStates().effort());
+            ask(
+                    RunSearch.STALLED_TERMINATIONS,
+                    engines.explicit,
+                    new RunSearchQuery(Goal.STALL, Set.of(termination), groups, states));
+        });
+    }
+
+    private void amongBlocks(RunSearch search, Set<String> names, int blocks, Restriction restriction, Budget budget) {
+        Bounds bounds = limits.phases(2, RunSearchLimits.LARGEST);
+        ask(search, engines.blocks(blocks, restriction), new RunSearchQuery(Goal.BREAK, names, bounds, budget));
+    }
+
+    private void amongFew(RunSearch search, Set<String> names, int n, int phases, Budget budget) {
+        if (n <= LARGEST_EXPLORED) {
+            RunSearchQuery query = new RunSearchQuery(Goal.BREAK, names, limits.phases(phases, n), budget);
+            ask(search, engines.blocks(n, Restriction.SINGLE_PROCESSES), query);
         }
-        if (doubts.isShaken()) {
-            settle(doubts.screened());
-            exploreDeeply(doubts.open(any -> true), engine);
-        } else {
-            exploreDeeply(among(doubts.screened()), engine);
-        }
-    }
-
-    /** If invariants lack only a proof, no small run breaks what rests on them. */
-    void unprovedInvariants(QueryRunner engine) {
-        Set<String> failing = doubts.failing(ProofObligation::isFoundation);
-        if (isPostponed || failing.isEmpty() || doubts.isSettled()) {
-            return;
-        }
-        Set<String> unproved = among(doubts.failing(any -> true));
-        if (unproved.containsAll(failing)
-                && GroupSizeLowerBound.ofAll(doubts.failed()).orElse(0) > options.largestRun()) {
-            // the solver's integers were bounded, and those of runs are not
-            exploreDeeply(unproved, engine);
-            if (!findings.isRefuted()) {
-                return;
-            }
-        }
-        settle(failing);
-        exploreDeeply(doubts.open(any -> true), engine);
-    }
-
-    /** Proving which claims are true all the same costs more than the few states that a wrong algorithm gets. */
-    private void settle(Set<String> failing) {
-        if (waitsForMending()) {
-            doubts.leaveUnsettled();
-        } else {
-            doubts.settle(failing);
-        }
-    }
-
-    /** Whether a run against a goal has taken the place of inference, so that the open claims are not examined. */
-    private boolean waitsForMending() {
-        return expectsInference && doubts.isGoalRefuted();
-    }
-
-    void postponed(QueryRunner engine) {
-        if (isPostponed) {
-            isPostponed = false;
-            screenedClaims(engine);
-            unprovedInvariants(engine);
-        }
-    }
-
-    /** Lies make the solver slow, so with liars sampling does not wait for inference. */
-    void briefSampleIfInDoubt(QueryRunner engine) {
-        boolean hasLiars =
-                system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
-        if (doubts.isInDoubt() && !waitsForMending() && (!isPostponed || (hasLiars && !findings.isRefuted()))) {
-            sample(Stage.BRIEF, engine);
-        }
-    }
-
-    void openClaims(QueryRunner engine) {
-        if (waitsForMending()) {
-            return;
-        }
-        Set<String> open = doubts.open(claim -> floor(claim).isPresent());
-        system.claims().stream()
-                .filter(claim -> open.contains(claim.name()))
-                .flatMapToInt(claim -> floor(claim).stream())
-                .min()
-                .ifPresent(n -> solveFrom(n, Goal.BREAK, open, lastEffort(options.runningTogether()), engine));
-    }
-
-    void throwingCode(QueryRunner engine) {
-        if (doubts.isOpen(Obligations.DEFINEDNESS)) {
-            GroupSizeLowerBound.ofDefinedness(doubts.failed())
-                    .ifPresent(n -> solveFrom(
-                            n,
-                            Goal.THROW,
-                            Set.of(Obligations.DEFINEDNESS),
-                            lastEffort(options.runningInAll()),
-                            engine));
-        }
-    }
-
-    void goalsAmongBlocks(QueryRunner engine) {
-        if (refutesOnlyHelpers()) {
-            blocks.goals(engine);
-        }
-    }
-
-    void goalsAmongFew(QueryRunner engine) {
-        if (refutesOnlyHelpers()) {
-            blocks.goalsAmongFew(engine);
-        }
-    }
-
-    /**
-     * A run against an invariant may only show that it is too strong. One against a property shows a wrong algorithm, and
-     * a property may be stated as an invariant of all rounds.
-     */
-    void goalsOfRefutedInvariants(QueryRunner engine) {
-        if (!refutesOnlyHelpers()) {
-            return;
-        }
-        Set<String> goals = doubts.open(claim -> !isHelper(claim)
-                || (claim.isInvariant() && claim.at().size() == system.rounds().size()));
-        Coverage coverage =
-                engine.search(sampling(Goal.BREAK, goals, Stage.THOROUGH, doubts.named(RunSearchQueries::isHelper)));
-        Set<String> standing = doubts.open(claim -> !isHelper(claim));
-        if (!standing.isEmpty() && refutesOnlyHelpers()) {
-            notes.add("for \"" + String.join("\", \"", standing) + "\", " + String.join("; ", coverage.limits())
-                    + "; this is not a proof. If the refuting run is harmless, weaken the claim that it breaks;"
-                    + " otherwise the algorithm is wrong");
-        }
-    }
-
-    void thoroughSampleIfInDoubt(QueryRunner engine) {
-        if (doubts.isInDoubt() && !options.quick() && !findings.isRefuted()) {
-            sample(lastSample(), engine);
-        }
-    }
-
-    private Stage lastSample() {
-        return isAfterInference ? Stage.MODERATE : Stage.THOROUGH;
-    }
-
-    private long lastEffort(long units) {
-        return isAfterInference ? units / SHARE_AFTER_INFERENCE : units;
-    }
-
-    void fourBlocks(QueryRunner engine) {
-        if (isAfterInference) {
-            blocks.fourBlocks(engine);
-        } else {
-            blocks.suspected(engine);
-        }
-    }
-
-    /** For claims that the blocks cannot express: fewer rounds, and then fewer processes, within one budget. Properties come first, as their runs are read first. */
-    void smallerRuns(QueryRunner engine) {
-        List<GuidedClaim> claims = system.claims().stream()
-                .filter(claim -> findings.isUnminimised(claim.name()))
-                .sorted(Comparator.comparing(RunSearchQueries::isHelper))
-                .toList();
-        for (GuidedClaim claim : claims) {
-            Schedule run = runAgainst(claim.name());
-            shorten(claim, solved(run.n(), run.n()).rounds(0, run.rounds().size() - 1), engine);
-            Schedule shortest = runAgainst(claim.name());
-            shorten(
-                    claim,
-                    solved(floor(claim).orElse(least), shortest.n() - 1)
-                            .rounds(0, shortest.rounds().size()),
-                    engine);
-        }
-    }
-
-    /** A long run is a large formula, so the explorer comes before the solver. */
-    void reachInSmallestGroups(QueryRunner engine) {
-        engine.search(new RunSearchQuery(
-                Goal.REACH,
-                subject,
-                groups(least, Math.min(least + 2, LARGEST_EXPLORED)),
-                Budget.of(options.states())));
-    }
-
-    void reachByBriefSample(QueryRunner engine) {
-        if (affordsSampling()) {
-            engine.search(sampling(Goal.REACH, subject, Stage.BRIEF, Set.of()));
-        }
-    }
-
-    void reachByThoroughSample(QueryRunner engine) {
-        if (affordsSampling()) {
-            engine.search(sampling(Goal.REACH, subject, Stage.THOROUGH, Set.of()));
-        }
-    }
-
-    void reachDeeply(QueryRunner engine) {
-        engine.search(new RunSearchQuery(
-                Goal.REACH, subject, groups(least, LARGEST_EXPLORED), Budget.of(DEEP * options.states())));
-    }
-
-    /** A smallest witness. */
-    void solve(Goal goal, QueryRunner engine) {
-        engine.search(
-                new RunSearchQuery(goal, subject, solved(least, Integer.MAX_VALUE), effort(options.runningInAll())));
     }
 
     /** In the largest group of the first exploration, sampling and the solver do better. */
-    private void exploreDeeply(Set<String> claims, QueryRunner engine) {
-        if (isAfterInference && blocks.hasSearchedSmallGroup()) {
-            return;
+    private void exploreDeeply() {
+        Bounds groups = limits.groups(1, limits.least() < LARGEST_EXPLORED ? LARGEST_EXPLORED - 1 : LARGEST_EXPLORED);
+        Set<String> names = claims.open(claims::restsOnFailure);
+        ask(
+                RunSearch.DEEP_EXPLORATION,
+                engines.explicit,
+                new RunSearchQuery(Goal.BREAK, names, groups, limits.deepStates()));
+    }
+
+    private void solveOpenClaims() {
+        Set<String> open = claims.open(claim -> claims.fewestAgainst(claim).isPresent());
+        system.claims().stream()
+                .filter(claim -> open.contains(claim.name()))
+                .flatMapToInt(claim -> claims.fewestAgainst(claim).stream())
+                .min()
+                .ifPresent(n -> solve(
+                        RunSearch.BOUNDED, Goal.BREAK, open, n, limits.options().runningTogether()));
+    }
+
+    private void solve(RunSearch search, Goal goal, Set<String> names, int fewest, long units) {
+        Budget budget = RunSearchLimits.effort(units / lastShare());
+        ask(search, engines.bounded, new RunSearchQuery(goal, names, limits.solved(fewest, Integer.MAX_VALUE), budget));
+    }
+
+    private void sampleThoroughly() {
+        if (engines.findings.isRefuted()) {
+            // a goal may be stated as an invariant of all rounds
+            Set<String> goals = claims.open(claim -> OpenClaims.isGoal(claim)
+                    || (claim.isInvariant()
+                            && claim.at().size() == system.rounds().size()));
+            sample(RunSearch.THOROUGH_SAMPLE, goals, Stage.THOROUGH, claims.named(claim -> !OpenClaims.isGoal(claim)));
+        } else {
+            sample(
+                    RunSearch.THOROUGH_SAMPLE,
+                    everything(),
+                    isAfterInference ? Stage.MODERATE : Stage.THOROUGH,
+                    Set.of());
         }
-        explore(claims, groups(least, Math.min(LARGEST_EXPLORED, Math.max(least, LARGEST_EXPLORED - 1))), DEEP, engine);
     }
 
-    private void explore(Set<String> claims, Bounds groups, long multiple, QueryRunner engine) {
-        long states = multiple * options.states();
-        explored = engine.search(new RunSearchQuery(
-                Goal.BREAK, claims, groups, new Budget(states, Math.min(states, STATES_ONCE_REFUTED))));
+    private void sample(RunSearch search, Set<String> names, Stage stage, Set<String> minor) {
+        RunSearchQuery.Hints hints = new RunSearchQuery.Hints(claims.suspect(any -> true), minor);
+        ask(
+                search,
+                engines.sampling,
+                new RunSearchQuery(Goal.BREAK, names, Bounds.NONE, Budget.of(stage.effort()), hints));
     }
 
-    private void sample(Stage stage, QueryRunner engine) {
-        if (affordsSampling() && !sampled.containsKey(stage)) {
-            Set<String> claims = doubts.open(any -> true);
-            system.terminations().forEach(chain -> claims.add(chain.name()));
-            claims.add(Obligations.DEFINEDNESS);
-            claims.removeIf(claim -> !doubts.isOpen(claim));
-            if (doubts.mayClaimThrow() && !findings.isRefuted()) {
-                claims.addAll(doubts.named(claim -> claim.kind() != StatedClaim.Kind.REACHABLE));
-            }
-            sampled.put(stage, engine.search(sampling(Goal.BREAK, claims, stage, Set.of())));
+    /** Puts the query for those of its claims that are open, and that this search has not had. */
+    private void ask(RunSearch search, RunSearchEngine engine, RunSearchQuery query) {
+        Set<String> earlier = asked.computeIfAbsent(search, any -> new HashSet<>());
+        Set<String> names = new LinkedHashSet<>(query.claims());
+        names.removeIf(name -> !claims.isOpen(name) || earlier.contains(name));
+        if (earlier.addAll(names)) {
+            RunSearchQuery rest =
+                    new RunSearchQuery(query.goal(), names, query.bounds(), query.budget(), query.hints());
+            Quality quality = engine.equals(engines.sampling) ? Quality.ANY : Quality.MINIMAL;
+            covered.put(search, engines.search("runs/" + Attempt.word(search), engine, rest, quality));
         }
-    }
-
-    private void solveFrom(int n, Goal goal, Set<String> claims, long budget, QueryRunner engine) {
-        solverLimits.addAll(
-                engine.search(new RunSearchQuery(goal, claims, solved(n, Integer.MAX_VALUE), effort(budget)))
-                        .limits());
-    }
-
-    private void shorten(GuidedClaim claim, Bounds bounds, QueryRunner engine) {
-        Budget left = Budget.of(options.runningTogether() - shortening);
-        shortening += engine.search(new RunSearchQuery(Goal.BREAK, Set.of(claim.name()), bounds, left))
-                .effort();
-    }
-
-    private RunSearchQuery sampling(Goal goal, Set<String> claims, Stage stage, Set<String> minor) {
-        return new RunSearchQuery(
-                goal,
-                claims,
-                Bounds.NONE,
-                Budget.of(stage.effort()),
-                new RunSearchQuery.Hints(doubts.suspect(any -> true), minor));
-    }
-
-    private Bounds groups(int fewest, int most) {
-        return new Bounds(fewest, most, 0, options.phases() * system.rounds().size());
-    }
-
-    /** Those of the groups that the solver searches. */
-    private Bounds solved(int fewest, int most) {
-        int largest = Math.max(options.largestRun(), Math.min(least, LARGEST_LEAST));
-        return groups(Math.max(fewest, least), Math.min(most, largest));
-    }
-
-    private static Budget effort(long units) {
-        return new Budget(units, units / SHARE_ONCE_REFUTED);
-    }
-
-    /** Sampling has a fixed cost, which is out of proportion to less than the usual budget. */
-    private boolean affordsSampling() {
-        return options.states() >= Options.usual().states();
-    }
-
-    private boolean refutesOnlyHelpers() {
-        return doubts.isInDoubt()
-                && !options.quick()
-                && affordsSampling()
-                && findings.isRefuted()
-                && doubts.named(RunSearchQueries::isHelper)
-                        .containsAll(findings.broken().keySet());
-    }
-
-    private Set<String> among(Set<String> names) {
-        return doubts.open(claim -> names.contains(claim.name()));
-    }
-
-    private OptionalInt floor(GuidedClaim claim) {
-        return GroupSizeLowerBound.of(claim, doubts.failed());
-    }
-
-    private Schedule runAgainst(String claim) {
-        return Objects.requireNonNull(findings.broken().get(claim)).schedule();
-    }
-
-    static boolean isHelper(GuidedClaim claim) {
-        return claim.isInvariant() || claim.isLemma();
     }
 }

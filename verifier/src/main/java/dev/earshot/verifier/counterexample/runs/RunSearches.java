@@ -8,26 +8,24 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.attempts.AttemptTrace;
-import dev.earshot.verifier.counterexample.blocks.BlockBounds.Restriction;
-import dev.earshot.verifier.counterexample.runs.RunSearchPlanEntry.Stage;
+import dev.earshot.verifier.counterexample.runs.RunSearchEngine.Coverage;
+import dev.earshot.verifier.counterexample.runs.RunSearchFindings.Quality;
+import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Goal;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 
 /**
- * Searches runs from the initial states, in stages of rising cost, and collects those that break claims. For one thread
+ * Searches runs from the initial states, first by exploration and then by each {@link RunSearch}, and collects those that break claims. For one thread
  * at a time.
  *
  * @param <P> the processes
@@ -41,19 +39,23 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         LONG_INFERENCE
     }
 
-    private final Protocol<P> protocol;
-    private final BooleanSupplier cancelled;
-    private final AttemptTrace attempts;
     private final RunSearchFindings findings;
-    private final OpenClaims doubts;
+    private final RunSearchEngines<P> engines;
+    private final RunSearchLimits limits;
+    private final OpenClaims claims;
     private final RunSearchQueries queries;
-    private final ExplicitStateSearch<P> explicit;
-    private final BoundedModelChecking<P> bounded;
-    private final BiFunction<Integer, Restriction, RunSearchEngine> blocks;
+    private final RunMinimiser minimiser;
+
+    /** How far the first exploration has come. */
+    private Coverage explored = Coverage.NONE;
+
+    /** It is done with the groups up to this size. */
+    private int largestExplored;
 
     /**
      * Searches that have not begun.
      *
+     * @param infers whether the verification infers the invariants that open obligations lack
      * @param cancelled asked whether to stop soon
      * @param told is given each claim that is broken, with the run, as soon as it is found
      */
@@ -63,18 +65,16 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
             RoundSystem system,
             SmallestGroups groups,
             Options options,
+            boolean infers,
             Prover searcher,
             BooleanSupplier cancelled,
             BiConsumer<String, Trace> told) {
-        this.protocol = protocol;
-        this.cancelled = cancelled;
-        this.attempts = searcher.attempts().cancelledBy(cancelled);
         this.findings = new RunSearchFindings(told);
-        this.doubts = new OpenClaims(system, findings);
-        this.queries = new RunSearchQueries(system, options, groups.least(), findings, doubts);
-        this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
-        this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
-        this.blocks = (count, restriction) -> new BlockSearchEngine<>(searcher, protocol, system, count, restriction);
+        this.engines = new RunSearchEngines<>(protocol, instances, system, searcher, cancelled, findings);
+        this.limits = new RunSearchLimits(system, options, groups.least());
+        this.claims = new OpenClaims(system, findings);
+        this.queries = new RunSearchQueries(engines, limits, claims, infers);
+        this.minimiser = new RunMinimiser(engines, limits, claims);
     }
 
     /** By claim, a run that breaks it. */
@@ -82,171 +82,111 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         return findings.broken();
     }
 
-    /** What was searched in vain, and which searches their budget ended. */
-    public List<String> notes() {
-        return queries.notes();
-    }
-
     /** The names of the claims that a run may break, as far as is known. */
     public Set<String> open() {
-        return doubts.open(any -> true);
-    }
-
-    /** Begins the first exploration, with the groups of up to so many processes. {@link #first} goes on from there. */
-    public void exploreUpTo(Set<String> claims, int largest) {
-        queries.about(claims, largest);
-        run(Stage.FIRST, () -> false);
-    }
-
-    /**
-     * The first exploration, which every verification makes.
-     *
-     * @param largest a bound on the explored groups
-     * @return the largest group that the budget let the exploration enter
-     */
-    public int first(Set<String> claims, int largest) {
-        exploreUpTo(claims, largest);
-        return queries.entered();
-    }
-
-    /** Whether a run breaks a property or a step. */
-    public boolean hasRefutedGoal() {
-        return doubts.isGoalRefuted();
-    }
-
-    /**
-     * Inference follows the proofs, unless a run is found. The cheap searches for one are made now, and sampling and the
-     * deep explorations wait for inference.
-     *
-     * @param stalling by obligation of a termination, the fewest processes in a counterexample to it
-     */
-    public void expectInference(List<ProofObligation> obligations, Map<ProofObligation, Integer> stalling) {
-        doubts.afterScreening(obligations, stalling, failing -> Set.of());
-        queries.postpone();
-        run(Stage.NOT_INDUCTIVE, () -> false);
-    }
-
-    /** Inference has taken its time, so {@link #last} gets smaller budgets. */
-    public void afterInference() {
-        queries.afterInference();
-    }
-
-    /** A claim that resists the short attempts at a proof is often false in a large group. */
-    public void beforeLongProofs() {
-        run(Stage.RESISTING, () -> false);
-    }
-
-    /**
-     * Looks for runs against the claims that small groups put in doubt, before the obligations are decided.
-     *
-     * @param refuted by obligation, the fewest processes in a counterexample to it
-     * @param remainder given the claims that fail, finds those that are proved all the same
-     */
-    public void afterBoundedCheck(
-            List<ProofObligation> obligations,
-            Map<ProofObligation, Integer> refuted,
-            UnaryOperator<Set<String>> remainder) {
-        doubts.afterScreening(obligations, refuted, remainder);
-        run(Stage.SCREENED, () -> false);
-    }
-
-    /**
-     * The cheap searches for the claims that the proofs have left open.
-     *
-     * @param failed the obligations that have a counterexample, or whose proof failed
-     * @param remainder given the claims that fail, finds those that are proved all the same
-     */
-    public void afterProofs(Map<ProofObligation, ObligationReport> failed, UnaryOperator<Set<String>> remainder) {
-        doubts.afterProofs(failed, remainder);
-        run(Stage.UNPROVED, () -> false);
-    }
-
-    /**
-     * Makes the searches that a sign from inference calls for, the first time that it is seen.
-     *
-     * @return whether a run breaks a claim
-     */
-    public boolean refutesAfter(Suspicion suspicion) {
-        run(suspicion == Suspicion.FALSE_LEMMA ? Stage.FALSE_LEMMA : Stage.LONG_INFERENCE, () -> false);
-        return findings.isRefuted();
-    }
-
-    /** Replaces sampled runs by smaller ones, where that is cheap, and gives all runs. {@link #last} may shrink the others. */
-    public Map<String, Trace> minimised() {
-        run(Stage.SAMPLED, () -> false);
-        return findings.broken();
+        return claims.open(any -> true);
     }
 
     /** Whether a run may break a claim, and none was found. */
     public boolean isUndecided() {
-        return doubts.isInDoubt() && !findings.isRefuted();
+        return claims.isInDoubt() && !findings.isRefuted();
     }
 
     /**
-     * The costly searches for the open claims, and for smaller runs.
+     * Goes on with the first exploration, which every verification makes, unless the budget has ended it in a smaller group.
      *
-     * @param needless asked between their steps whether to stop
+     * @return the largest group that the budget let it enter
      */
-    public void last(BooleanSupplier needless) {
-        List.of(Stage.LAST, Stage.SAMPLED, Stage.UNMINIMISED).forEach(stage -> run(stage, needless));
-    }
-
-    /**
-     * A run that satisfies a reachability claim.
-     *
-     * @param isThorough whether the costly searches follow the cheap ones
-     */
-    public Optional<Trace> reaching(GuidedClaim claim, boolean isThorough) {
-        Optional<Trace> found = witness(Stage.REACH, claim.name());
-        return isThorough ? witness(Stage.REACH_LAST, claim.name()) : found;
-    }
-
-    /** A run to a state from which the good rounds start. */
-    public Optional<Trace> starting(GoodRoundChain chain) {
-        return witness(Stage.START, chain.name());
-    }
-
-    /** A run that satisfies the enforced condition and violates the assumption. */
-    public Optional<Trace> unenforced(GuidedClaim assumption) {
-        return witness(Stage.ESCAPE, assumption.name());
-    }
-
-    private Optional<Trace> witness(Stage stage, String claim) {
-        queries.about(Set.of(claim), Integer.MAX_VALUE);
-        run(stage, () -> findings.witness(claim).isPresent());
-        return findings.witness(claim);
-    }
-
-    private void run(Stage stage, BooleanSupplier needless) {
-        for (RunSearchPlanEntry row : RunSearchPlanEntry.TABLE) {
-            if (row.stage() == stage && !needless.getAsBoolean()) {
-                RunSearchEngine engine = switch (row.engine()) {
-                    case EXPLICIT -> explicit;
-                    case BOUNDED -> bounded.until(needless);
-                    case THREE_BLOCKS -> blocks.apply(3, Restriction.NONE);
-                    case COORDINATOR_AND_THREE_BLOCKS -> blocks.apply(4, Restriction.ONE_COORDINATOR);
-                    case FOUR_BLOCKS -> blocks.apply(4, Restriction.NONE);
-                    case SINGLE_PROCESSES ->
-                        (query, found) -> blocks.apply(query.bounds().most(), Restriction.SINGLE_PROCESSES)
-                                .search(query, found);
-                    case SAMPLING ->
-                        new RandomSamplingEngine(protocol, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
-                };
-                row.queries()
-                        .accept(
-                                queries,
-                                query -> engine.traced(
-                                        attempts,
-                                        row.name(),
-                                        query,
-                                        (claim, run) -> findings.add(row.quality(), claim, run)));
-            }
+    public int exploreUpTo(Set<String> names, int bound) {
+        int largest = Math.min(bound, RunSearchLimits.LARGEST_EXPLORED);
+        if (explored.cutAt().isEmpty()) {
+            RunSearchQuery query = new RunSearchQuery(
+                    Goal.BREAK,
+                    claims.open(claim -> names.contains(claim.name())),
+                    limits.groups(largestExplored + 1, largest),
+                    limits.firstStates());
+            explored = engines.search("runs/first-exploration", engines.explicit, query, Quality.MINIMAL);
         }
+        largestExplored = Math.max(largestExplored, largest);
+        return Math.min(largest, explored.cutAt().orElse(largest));
+    }
+
+    /** Guides the later searches by the fewest processes in a counterexample to each of these obligations. */
+    public void afterCounterexamples(Map<ProofObligation, Integer> refuted) {
+        claims.afterCounterexamples(refuted);
+    }
+
+    /** Guides them by the obligations that have a counterexample, or whose proof failed. */
+    public void afterProofs(Map<ProofObligation, ObligationReport> failed) {
+        claims.afterProofs(failed);
+    }
+
+    /** Inference has taken its time, so the last searches get smaller budgets. */
+    public void afterInference() {
+        queries.afterInference();
+    }
+
+    /** Goes on through the list of searches up to this one. Sampled runs are replaced by smaller ones where that is cheap. */
+    public void searchThrough(RunSearch last) {
+        for (RunSearch search : EnumSet.range(RunSearch.STALLED_TERMINATIONS, last)) {
+            queries.make(search);
+            minimiser.amongBlocks();
+        }
+    }
+
+    /**
+     * Makes the searches that a sign from inference calls for, ahead of their turn.
+     *
+     * @return whether a run breaks a claim
+     */
+    public boolean refutesAfter(Suspicion suspicion) {
+        switch (suspicion) {
+            case FALSE_LEMMA -> queries.make(RunSearch.FOUR_BLOCKS);
+            case LONG_INFERENCE -> searchThrough(RunSearch.SIX_PHASES);
+        }
+        return findings.isRefuted();
+    }
+
+    /** Makes the rest of the searches, and the costly ones for smaller runs. */
+    public void complete() {
+        searchThrough(RunSearch.THOROUGH_SAMPLE);
+        minimiser.byBoundedModelChecking();
+    }
+
+    /** The searches for runs that break no claim, with the same engines. */
+    public WitnessRuns witnesses() {
+        return new WitnessRuns(engines, limits);
+    }
+
+    /** What was searched in vain, and which searches their budget ended. */
+    public List<String> notes() {
+        List<String> sampled = limitsOf(RunSearch.THOROUGH_SAMPLE);
+        if (isUndecided()) {
+            List<String> all = new ArrayList<>();
+            sampled.forEach(how -> all.add("for the open claims, " + how));
+            all.addAll(queries.coverage(RunSearch.DEEP_EXPLORATION)
+                    .orElse(explored)
+                    .limits());
+            all.addAll(limitsOf(RunSearch.BOUNDED));
+            all.addAll(limitsOf(RunSearch.THROWING_CODE));
+            return all.isEmpty() ? List.of() : List.of(String.join("; ", all));
+        }
+        if (sampled.isEmpty() || claims.isAlgorithmWrong() || claims.goals().isEmpty()) {
+            return List.of();
+        }
+        return List.of("for \"" + String.join("\", \"", claims.goals()) + "\", " + String.join("; ", sampled)
+                + "; this is not a proof. If the refuting run is harmless, weaken the claim that it breaks;"
+                + " otherwise the algorithm is wrong");
+    }
+
+    private List<String> limitsOf(RunSearch search) {
+        return queries.coverage(search).orElse(Coverage.NONE).limits();
     }
 
     /** No invariant helps an open claim if the solver has a run against it, even one that cannot be executed. */
     public ClaimReport withUnscheduled(ClaimReport claim) {
-        return bounded.unscheduled(claim.name())
+        return engines.bounded
+                .unscheduled(claim.name())
                 .filter(any ->
                         claim.verdict() instanceof Verdict.Unknown || claim.verdict() instanceof Verdict.NotInductive)
                 .map(why -> new Verdict.Unknown(

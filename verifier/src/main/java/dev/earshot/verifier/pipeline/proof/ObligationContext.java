@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 
 /**
  * What the tasks that decide the claims of one transition system share.
@@ -196,16 +195,17 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 told);
     }
 
-    /** Searches for runs of the system that have not begun, and end with the verification or once they are needless. */
-    public RunSearches<P> searches(RoundSystem of, BooleanSupplier needless, BiConsumer<String, Trace> told) {
+    /** Searches for runs of the system that have not begun, and end with the verification. */
+    public RunSearches<P> searches(RoundSystem of, BiConsumer<String, Trace> told) {
         return new RunSearches<>(
                 protocol,
                 instances,
                 of,
                 session.groups(),
                 options,
+                inference == VerificationBackend.InferenceMode.PROVE && !options.quick(),
                 scheduler.prover(ApiTypeFactory.searching(options), Attempt.Stage.RUNS),
-                () -> scheduler.isCancelled() || needless.getAsBoolean(),
+                scheduler::isCancelled,
                 told);
     }
 

@@ -14,7 +14,6 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision.InSmallGroups;
 import dev.earshot.verifier.pipeline.proof.ShortAttempts.ShortProof;
-import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
@@ -68,7 +67,6 @@ public final class ObligationProver {
     private final CounterexampleVerdicts counterexamples;
     private final BiConsumer<ProofObligation, ObligationReport> told;
 
-    private final Remainder remainder;
     private final ShortAttempts shortAttempts;
     private final StoredAttempts store;
     private final ObligationVerdicts verdicts;
@@ -103,7 +101,6 @@ public final class ObligationProver {
         this.scheduler = scheduler;
         this.counterexamples = new CounterexampleVerdicts(prover, executors, culprits, className);
         this.told = told;
-        this.remainder = new Remainder(session, scheduler.workers());
         this.shortAttempts = new ShortAttempts(session, prover, obligations, infers, options.quick());
         this.store = new StoredAttempts(session, options, results, shortAttempts);
         this.verdicts = new ObligationVerdicts(session, className);
@@ -166,11 +163,6 @@ public final class ObligationProver {
                 .filter(wanted.and(ShortAttempts::appliesTo))
                 .filter(each -> store.provedForm(each, Patience.WHOLE).isEmpty())
                 .toList();
-    }
-
-    /** The claims that are proved without those that fail. */
-    public Set<String> remainder(Set<String> failing) {
-        return options.quick() ? Set.of() : remainder.claims(failing);
     }
 
     /**
@@ -252,12 +244,12 @@ public final class ObligationProver {
     }
 
     /** Makes the long attempts that were postponed. The other decisions stay. */
-    public ObligationDecisions withLongAttempts(ObligationDecisions decisions, Set<String> broken) {
+    public ObligationDecisions withLongAttempts(ObligationDecisions decisions) {
         Map<ProofObligation, ObligationDecision> kept = new HashMap<>(decisions.byObligation());
         return kept.entrySet()
                         .removeIf(each -> each.getKey().restsOnInvariants()
                                 && each.getValue().resists())
-                ? decide(new Pass(patience(broken), broken, false, kept), () -> {})
+                ? decide(new Pass(patience(Set.of()), Set.of(), false, kept), () -> {})
                 : decisions;
     }
 

@@ -1,0 +1,54 @@
+package dev.earshot.verifier.counterexample.runs;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.attempts.AttemptTrace;
+import dev.earshot.verifier.counterexample.blocks.BlockBounds.Restriction;
+import dev.earshot.verifier.counterexample.runs.RunSearchEngine.Coverage;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.RoundSystem;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The engines that search the runs of one system, and what they have found. For one thread at a time.
+ *
+ * @param <P> the processes
+ */
+final class RunSearchEngines<P extends RoundProcess<?, ?>> {
+    final RunSearchFindings findings;
+    final RunSearchEngine explicit;
+    final BoundedModelChecking<P> bounded;
+    final RunSearchEngine sampling;
+
+    private final Protocol<P> protocol;
+    private final RoundSystem system;
+    private final Prover searcher;
+    private final AttemptTrace attempts;
+
+    RunSearchEngines(
+            Protocol<P> protocol,
+            Instances<P> instances,
+            RoundSystem system,
+            Prover searcher,
+            BooleanSupplier cancelled,
+            RunSearchFindings findings) {
+        this.protocol = protocol;
+        this.system = system;
+        this.searcher = searcher;
+        this.findings = findings;
+        this.attempts = searcher.attempts().cancelledBy(cancelled);
+        this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
+        this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
+        this.sampling = new RandomSamplingEngine(protocol, cancelled);
+    }
+
+    RunSearchEngine blocks(int count, Restriction restriction) {
+        return new BlockSearchEngine<>(searcher, protocol, system, count, restriction);
+    }
+
+    /** Makes a search, which is traced under this name, and adds its runs to the findings. */
+    Coverage search(String name, RunSearchEngine engine, RunSearchQuery query, RunSearchFindings.Quality quality) {
+        return engine.traced(attempts, name, query, (claim, run) -> findings.add(quality, claim, run));
+    }
+}
