@@ -35,8 +35,6 @@ public final class Clauses {
     /** A clause over more variables than this is broken up where possible. */
     private static final int ARITY = 3;
 
-    /** Z3 makes instances up to generation 10 at once, so this weight allows one level of witnesses. */
-    private static final int PUT_OFF = 9;
     /** Z3 walks some formulas as trees, without counting that as effort. A clause with more nodes is cut up. */
     private static final int LARGEST_TREE = 1 << 20;
 
@@ -214,14 +212,6 @@ public final class Clauses {
         return named;
     }
 
-    /** Whether it is a witness that depends on variables, so that each instance names a new one. */
-    private static boolean isWitness(Term term) {
-        return term instanceof Apply apply
-                && apply.symbol() instanceof Function function
-                && function.role() == Role.SKOLEM
-                && !term.free().isEmpty();
-    }
-
     /** A new predicate that is defined to be equivalent to a large formula; any other term stays. */
     private Term piece(Term term) {
         if (!(term instanceof Apply apply) || term.sort() != Sort.BOOL || apply.size() <= LARGEST_PIECE) {
@@ -254,10 +244,8 @@ public final class Clauses {
         if (encoding.has(EncodingFeature.TALLIES)) {
             patterns.addAll(Triggers.ofTallies(variables, plain));
         }
-        boolean isPutOff =
-                encoding.has(EncodingFeature.LATE_WITNESSES) && Rewriting.contains(plain, Clauses::isWitness);
         Term stated = plain instanceof Apply apply && apply.size() > LARGEST_TREE ? inPieces.apply(plain) : plain;
-        clauses.add(new Clause(origin, variables, stated, patterns, isPutOff ? PUT_OFF : 1));
+        clauses.add(new Clause(origin, variables, stated, patterns));
         trail.clause(stated, matrix);
         for (Term fact : Sets.ofSums(matrix, plain.free())) {
             clauses.add(new Clause("sum of counts", variables, sets.withoutCounts(fact), patterns));

@@ -12,14 +12,11 @@ import static dev.earshot.verifier.formula.Terms.n;
 import static dev.earshot.verifier.formula.Terms.or;
 import static dev.earshot.verifier.formula.Terms.sub;
 
-import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
@@ -47,8 +44,7 @@ final class RingAxioms {
             // the last axiom has an instance for each pair
             return encoding.has(EncodingFeature.FEW_INSTANCES) ? all().subList(0, 2) : all();
         }
-        // sets taken three at a time have too many witnesses to place each in the ring
-        if (used.isEmpty() || encoding.has(EncodingFeature.ONLY_THREE_SETS)) {
+        if (used.isEmpty()) {
             return List.of();
         }
         boolean hasSets = clauses.stream()
@@ -98,58 +94,6 @@ final class RingAxioms {
         return condition == lt(apply(Function.POSITION, q), k)
                 ? Optional.of(or(lt(k, integer(0)), le(size, k)))
                 : Optional.empty();
-    }
-
-    /**
-     * The size of the set of all q with the condition, if that compares the position of q with a closed term. Positions
-     * number the processes from 0 to n - 1, so the first k are k, as far as there are so many.
-     */
-    static Optional<Term> ofFirst(Term size, Var q, Term condition) {
-        boolean isNegated = condition instanceof Apply not && not.is(Operator.NOT);
-        if (!((isNegated ? ((Apply) condition).argument(0) : condition) instanceof Apply test)
-                || !(test.is(Operator.LT) || test.is(Operator.LE))) {
-            return Optional.empty();
-        }
-        Term position = apply(Function.POSITION, q);
-        boolean isBelow = test.argument(0) == position;
-        Term limit = test.argument(isBelow ? 1 : 0);
-        if (test.argument(isBelow ? 0 : 1) != position || !limit.free().isEmpty()) {
-            return Optional.empty();
-        }
-        Term k = test.is(Operator.LT) == isBelow ? limit : add(limit, integer(1));
-        Term first = Terms.ite(lt(k, integer(0)), integer(0), Terms.ite(lt(n(), k), n(), k));
-        return Optional.of(eq(size, isBelow == isNegated ? sub(n(), first) : first));
-    }
-
-    /**
-     * The same formula, in which "is the first process" and "is the neighbour of" are said by positions. That needs no
-     * axiom of laps, and names no further process.
-     */
-    static Term byPositions(Term formula) {
-        return Rewriting.rewrite(
-                formula,
-                part -> part instanceof Apply test && test.is(Operator.EQ)
-                        ? byPosition(test.argument(0), test.argument(1))
-                                .or(() -> byPosition(test.argument(1), test.argument(0)))
-                                .orElse(part)
-                        : part);
-    }
-
-    /** That the two are the same process, if the first is the first in turn or somebody's neighbour. */
-    private static Optional<Term> byPosition(Term known, Term process) {
-        if (!(known instanceof Apply inTurn && inTurn.is(Function.IN_TURN))) {
-            return Optional.empty();
-        }
-        Term number = inTurn.argument(0);
-        Term position = apply(Function.POSITION, process);
-        if (number == integer(0)) {
-            return Optional.of(eq(position, number));
-        }
-        // one step from a position leads at most one lap further, or back
-        return Stream.of(1, -1)
-                .filter(step -> sub(number, integer(step)) instanceof Apply from && from.is(Function.POSITION))
-                .findFirst()
-                .map(step -> or(eq(position, number), eq(position, step > 0 ? sub(number, n()) : add(number, n()))));
     }
 
     private static Term isPosition(Term number) {

@@ -70,11 +70,6 @@ final class SetAxioms {
             return axioms;
         }
         axioms.addAll(List.of(member, outsider));
-        if (encoding.has(EncodingFeature.ONLY_THREE_SETS)) {
-            axioms.addAll(List.of(larger(), union()));
-            axioms.addAll(ofThreeSets());
-            return axioms;
-        }
         axioms.addAll(ofTwoSets());
         if (encoding.has(EncodingFeature.FURTHER)) {
             axioms.addAll(ofTwoSetsAndTheRest());
@@ -188,19 +183,6 @@ final class SetAxioms {
                         le(add(card(S), card(T)), card(U)),
                         and(in(w, S), in(w, T)),
                         and(or(in(w, S), in(w, T)), not(in(w, U)))),
-                card(S),
-                card(T),
-                card(U));
-    }
-
-    /** A set that is larger than two others together has a member outside both. */
-    private static Clause union() {
-        Term w = witness("outside two", S, T, U);
-        Term small = le(card(S), add(card(T), card(U)));
-        return axiom(
-                "union",
-                List.of(S, T, U),
-                or(small, and(in(w, S), not(in(w, T)), not(in(w, U)))),
                 card(S),
                 card(T),
                 card(U));

@@ -16,7 +16,6 @@ import dev.earshot.verifier.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.reduction.kernel.Kernel;
 import dev.earshot.verifier.reduction.quorums.QuorumAxioms;
-import dev.earshot.verifier.reduction.quorums.SparseQuorumAxioms;
 import dev.earshot.verifier.reduction.quorums.TriggeredAxiom;
 import dev.earshot.verifier.reduction.senders.CardinalityConjecture;
 import dev.earshot.verifier.reduction.senders.SenderCountBounds;
@@ -215,20 +214,11 @@ final class Sets {
         Term liars = set(lies, holes.element);
         QuorumAxioms quorums = new QuorumAxioms(CARD, IN, liars);
         quorums.define(trail);
-        List<TriggeredAxiom> rules = new ArrayList<>(
-                encoding.has(EncodingFeature.FEW_PAIRS) ? sparse(new SparseQuorumAxioms(quorums)) : quorums.axioms());
-        if (encoding.has(EncodingFeature.BOTH_SIDES)) {
-            rules.addAll(quorums.ofBothSides());
-        }
-        if (encoding.has(EncodingFeature.FIRST_POSITIONS)) {
-            RingAxioms.ofFirst(Terms.apply(CARD, liars), holes.element, lies)
-                    .ifPresent(size -> rules.add(new TriggeredAxiom("first positions", size, List.of())));
-        }
+        List<TriggeredAxiom> rules = new ArrayList<>(quorums.axioms());
         made.forEach((skeleton, part) -> SenderCountBounds.heard(skeleton, holes.element)
                 .filter(heard -> !heard.equals(skeleton))
                 .ifPresent(heard -> {
-                    if (!encoding.has(EncodingFeature.FEW_PAIRS)
-                            && ((Apply) heard).argument(0) instanceof Var receiver
+                    if (((Apply) heard).argument(0) instanceof Var receiver
                             && part.free().contains(receiver)) {
                         rules.add(quorums.forOtherReceivers(part, receiver));
                     }
@@ -248,25 +238,6 @@ final class Sets {
         return sets.containsKey(new Template(heard, holes.element, holes).skeleton())
                 ? Optional.of(set(heard, holes.element))
                 : Optional.empty();
-    }
-
-    private List<TriggeredAxiom> sparse(SparseQuorumAxioms sparse) {
-        List<TriggeredAxiom> rules = new ArrayList<>(sparse.axioms());
-        made.forEach((skeleton, set) -> {
-            Optional<Term> heard = SenderCountBounds.heard(skeleton, holes.element);
-            if (heard.isEmpty()) {
-                rules.add(sparse.ofSenders(set));
-            }
-            heard.filter(it -> !it.equals(skeleton))
-                    .flatMap(this::mailbox)
-                    .ifPresent(whole -> rules.add(sparse.inMailbox(set, whole)));
-            Rewriting.visit(skeleton, part -> {
-                if (part instanceof Apply size && size.is(CARD)) {
-                    rules.add(sparse.inCondition(size.argument(0), set, holes.element));
-                }
-            });
-        });
-        return rules;
     }
 
     private Term set(Term body, Var element) {

@@ -103,18 +103,6 @@ public final class Splitting {
                 : plain;
     }
 
-    /** An equivalent sequent, in which positions tell whether a process is the first one, or the neighbour of another. */
-    public static Sequent byPositions(Sequent sequent) {
-        return new Sequent(
-                sequent.name(),
-                sequent.hypotheses().stream().map(Splitting::byPositions).toList(),
-                byPositions(sequent.goal()));
-    }
-
-    private static Labelled byPositions(Labelled part) {
-        return new Labelled(part.label(), RingAxioms.byPositions(part.formula()));
-    }
-
     /** One hypothesis for each conjunct, below universal quantifiers too. */
     static Sequent conjuncts(Sequent sequent) {
         List<Labelled> hypotheses = new ArrayList<>();

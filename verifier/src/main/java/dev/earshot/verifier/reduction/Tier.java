@@ -6,7 +6,7 @@ public enum Tier {
     LEAN,
     /** Sets are compared with each other only, and not with the parts that they are made of. */
     WHOLE,
-    /** Sets as wholes, three at a time, and little else: for quorums whose intersection outnumbers the liars. */
+    /** Another name for the axioms of {@link #RICH}. */
     TRIPLES,
     /**
      * As {@link #WHOLE}, and patterns of several terms match at once. Z3 puts them off otherwise, and misses long
@@ -21,16 +21,10 @@ public enum Tier {
     NARROW,
     /** Only the sets of the processes at hand are compared, each by its honest members and by its liars. */
     QUORUMS,
-    /**
-     * As {@link #QUORUMS}, and the two sides are treated alike: the first k positions are exactly k, and sets meet among
-     * them too. A process in two quorums has sets of its own.
-     */
+    /** Another name for the axioms of {@link #QUORUMS}. */
     SIDES,
-    /**
-     * The axioms of {@link #SIDES} for far fewer pairs of sets, and for the counts inside the condition of a count: for
-     * rounds that count their mailbox in many ways.
-     */
+    /** Another name for the axioms of {@link #QUORUMS}. */
     SPARSE,
-    /** As {@link #NARROW}, but the witness of "for all there is" gets no witness of its own at first: for rings. */
+    /** Another name for the axioms of {@link #NARROW}. */
     SHALLOW
 }

@@ -16,7 +16,6 @@ import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
-import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.reduction.instances.InstanceSearch;
 import dev.earshot.verifier.reduction.normal.EquationOrientation;
@@ -112,7 +111,6 @@ public final class ProofSearch {
         this.finite = finite;
         this.spent = spent;
         this.forTests = settings.attempts().stream()
-                .filter(attempt -> attempt.tier() != Tier.SPARSE)
                 .mapToLong(attempt -> attempt.effort().perSequent())
                 .max()
                 .orElse(0);
@@ -123,20 +121,18 @@ public final class ProofSearch {
         if (strategy.premises() == ProofStrategy.Premises.ALL_IF_STUCK && isExhausted()) {
             return false;
         }
-        for (Settings.Attempt attempt : settings.attempts()) {
-            if (attempt.tier() == strategy.tier()) {
-                Run run = new Run(attempt, strategy);
-                Sequent flat = plain.computeIfAbsent(sequent, ProofSearch::flattened);
+        for (Settings.Attempt attempt : settings.attemptsOf(strategy.tier())) {
+            Run run = new Run(attempt, strategy);
+            Sequent flat = plain.computeIfAbsent(sequent, ProofSearch::flattened);
 
-                if (run.proves(flat)) {
-                    steps = run.steps;
-                    traceProof(sequent, run);
-                    return true;
-                }
-                last = run.failure;
-                trace(strategy, sequent, isExhausted() ? Result.EXHAUSTED : Result.STUCK, run.effort);
-                exhausted = isExhausted() && !strategy.stage().isShort() ? last : exhausted;
+            if (run.proves(flat)) {
+                steps = run.steps;
+                traceProof(sequent, run);
+                return true;
             }
+            last = run.failure;
+            trace(strategy, sequent, isExhausted() ? Result.EXHAUSTED : Result.STUCK, run.effort);
+            exhausted = isExhausted() && !strategy.stage().isShort() ? last : exhausted;
         }
         return false;
     }
@@ -399,7 +395,7 @@ public final class ProofSearch {
             Failure nearest = null;
             int furthest = -1;
             List<Choice.Alternative> open = choice.alternatives();
-            if (forTests <= 0 || strategy.cases() == CaseSplitting.UNGUESSED) {
+            if (forTests <= 0) {
                 // untested guesses would take the budget of every strategy; the last alternative guesses no witness
                 open = open.subList(open.size() - 1, open.size());
             }

@@ -314,17 +314,12 @@ public final class Prover {
             if (isHarder && isRefutedFurther(small, stage == Stage.LONG ? BRIEF : LOOK)) {
                 return small.refuted().get();
             }
-            boolean isOfAll = strategy.premises() == Premises.ALL;
+            boolean isOfAll = strategy.premises() != Premises.NEEDED_OR_ALL;
             if (!isOfAll) {
-                premised = needed(
-                        small,
-                        relevance,
-                        Math.max(stage.isShort() ? settings.nCheck() : settings.nMax(), small.least()));
+                premised = needed(small, relevance, Math.max(settings.nMax(), small.least()));
             }
             if (search.proves(isOfAll ? whole : premised, strategy)
-                    || strategy.premises() == Premises.NEEDED_OR_ALL
-                            && !search.isExhausted()
-                            && search.proves(whole, strategy)) {
+                    || !isOfAll && !search.isExhausted() && search.proves(whole, strategy)) {
                 return new Outcome.Proved(small.effort(), search.certificate());
             }
         }
@@ -339,15 +334,11 @@ public final class Prover {
         return new Outcome.Unknown(search.failure(), reason, small.held(), labels(premised), small.effort());
     }
 
-    /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
+    /** The strategies for the sequent up to this stage. */
     List<ProofStrategy> strategies(List<ProofStrategy> table, Sequent sequent, Stage last) {
-        List<ProofStrategy> known = table.stream()
-                .filter(strategy -> settings.attempts().stream().anyMatch(it -> it.tier() == strategy.tier()))
-                .toList();
-        List<ProofStrategy> chosen = known.stream()
+        return table.stream()
                 .filter(it -> it.stage().compareTo(last) <= 0 && it.appliesTo(sequent))
                 .toList();
-        return chosen.isEmpty() ? known.stream().limit(1).toList() : chosen;
     }
 
     ProofSearch newSearch(LongConsumer spent) {

@@ -1,12 +1,13 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.verifier.reduction.Tier;
+import java.util.Comparator;
 import java.util.List;
 
 /**
  * How the prover searches.
  *
- * @param attempts the tiers that a proof may use, each with its budget and seed; the prover chooses their order
+ * @param attempts the budget and the seed of each tier; one that is missing takes those with the largest budget
  * @param finite the effort for one search for a counterexample with fixed n
  * @param nMin the smallest n searched
  * @param nCheck every n from nMin to this one is searched before a proof is tried; a proof must agree with the result
@@ -51,6 +52,17 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
         return new Settings(longer, finite, nMin, nCheck, nMax);
     }
 
+    /** The attempts for the strategies of a tier. A program that names few tiers thus gets the strategies that replace theirs. */
+    List<Attempt> attemptsOf(Tier tier) {
+        List<Attempt> own = attempts.stream().filter(it -> it.tier() == tier).toList();
+        return own.isEmpty()
+                ? attempts.stream()
+                        .max(Comparator.comparingLong(it -> it.effort().perCheck()))
+                        .stream()
+                        .toList()
+                : own;
+    }
+
     /** The usual settings with another random seed for the solver. */
     public static Settings seeded(int seed) {
         return new Settings(
@@ -64,8 +76,7 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
                         new Attempt(Tier.NARROW, new Effort(2_000_000, 4_000_000), seed),
                         new Attempt(Tier.QUORUMS, new Effort(5_000_000, 10_000_000), seed),
                         new Attempt(Tier.SIDES, new Effort(5_000_000, 10_000_000), seed),
-                        // it has a short attempt only
-                        new Attempt(Tier.SPARSE, new Effort(40_000_000, 40_000_000), seed),
+                        new Attempt(Tier.SPARSE, new Effort(5_000_000, 10_000_000), seed),
                         new Attempt(Tier.SHALLOW, Effort.SMALL, seed)),
                 new Effort(20_000_000, 20_000_000),
                 1,

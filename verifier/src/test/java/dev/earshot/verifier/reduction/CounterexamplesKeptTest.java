@@ -148,13 +148,9 @@ class CounterexamplesKeptTest {
                     .anyMatch(task -> task instanceof Leaf leaf
                             ? Stream.of(
                                             ClauseEncoding.WHOLE,
-                                            ClauseEncoding.TRIPLES,
                                             ClauseEncoding.RICH,
                                             ClauseEncoding.NARROW,
-                                            ClauseEncoding.QUORUMS,
-                                            ClauseEncoding.SIDES,
-                                            ClauseEncoding.SPARSE,
-                                            ClauseEncoding.SHALLOW)
+                                            ClauseEncoding.QUORUMS)
                                     .map(encoding -> meaning(Clauses.of(leaf, encoding), change))
                                     .allMatch(
                                             all -> PROVER.satisfiable("clauses", all, n) instanceof SearchResult.Found)

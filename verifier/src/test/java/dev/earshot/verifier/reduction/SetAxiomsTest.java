@@ -99,7 +99,6 @@ class SetAxiomsTest {
     void every_axiom_of_all_sets_holds_of_random_sets() {
         List<Clause> axioms = SetAxioms.ofAllSets(ClauseEncoding.RICH);
 
-        axioms.addAll(SetAxioms.ofAllSets(ClauseEncoding.TRIPLES));
         assertThat(axioms.stream().map(Clause::origin).distinct()).hasSize(16);
         for (long seed = 0; seed < 100; seed++) {
             Structure structure = random(seed);

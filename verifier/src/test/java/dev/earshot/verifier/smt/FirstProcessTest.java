@@ -9,7 +9,6 @@ import static dev.earshot.verifier.formula.Terms.not;
 import static dev.earshot.verifier.transition.Vocabulary.heard;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -17,8 +16,6 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
-import dev.earshot.verifier.smt.strategy.SequentPreprocessing;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -79,12 +76,6 @@ class FirstProcessTest {
     }
 
     private boolean proves(Sequent sequent) {
-        ProofStrategy strategy = ProofStrategy.TABLE.stream()
-                .filter(it -> it.form() == SequentPreprocessing.BY_POSITIONS)
-                .findFirst()
-                .orElseThrow();
-        return new ProofSearch(
-                        Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {}, AttemptTrace.none())
-                .proves(sequent, strategy);
+        return new Prover(Settings.USUAL).proveForAll(sequent) instanceof Outcome.Proved;
     }
 }

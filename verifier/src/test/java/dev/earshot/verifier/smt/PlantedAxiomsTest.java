@@ -231,7 +231,10 @@ class PlantedAxiomsTest {
         Term position = apply(Function.POSITION, Q);
         for (Term k : List.of(F, n(), integer(0), integer(1), integer(9), mul(2, F), sub(n(), F))) {
             for (Term range : List.of(lt(position, k), le(position, k), lt(k, position), le(k, position))) {
-                assertThat(rejected(leaf(le(count(Q, range), F)), ClauseEncoding.SIDES, it -> it))
+                assertThat(rejected(
+                                leaf(le(count(Q, range), F)),
+                                ClauseEncoding.NARROW.with(EncodingFeature.PROGRESSIONS),
+                                it -> it))
                         .as("%s", range)
                         .isEmpty();
             }
@@ -313,14 +316,7 @@ class PlantedAxiomsTest {
             }
         }
         assertThat(origins)
-                .contains(
-                        "overlap",
-                        "honest in both",
-                        "one lap",
-                        "first positions",
-                        "least",
-                        "sum of counts",
-                        "more than 2 in set1");
+                .contains("overlap", "honest in both", "one lap", "least", "sum of counts", "more than 2 in set1");
         assertThat(planted).hasSizeGreaterThan(300);
         // the interval of set5 is guessed right, so its size stays true whatever its exception is
         String size = Clauses.of(VARIED, ClauseEncoding.NARROW.with(EncodingFeature.PROGRESSIONS)).stream()

@@ -102,9 +102,11 @@ class ThresholdsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"TRIPLES", "SIDES", "SPARSE", "SHALLOW"})
     void nor_does_any_tier_on_more_seeds(Tier tier) {
-        assertSharp(tier, 1000L * (tier.ordinal() + 1), tier == Tier.QUORUMS || tier == Tier.SIDES ? 100 : 25);
+        assertSharp(tier, 1000L * (tier.ordinal() + 1), tier == Tier.QUORUMS ? 100 : 25);
     }
 
     /** The seeds are among those of the short test. */

@@ -148,6 +148,7 @@ final class GoalProver {
 
     private static Stream<ProofStrategy> byModels(Sequent sequent) {
         return ProofStrategy.TABLE.stream()
+                .filter(it -> it.stage().isShort())
                 .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS) && it.appliesTo(sequent));
     }
 

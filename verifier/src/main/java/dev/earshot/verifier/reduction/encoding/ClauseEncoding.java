@@ -9,18 +9,12 @@ import java.util.TreeSet;
 public record ClauseEncoding(Set<EncodingFeature> features) {
     public static final ClauseEncoding LEAN = of(EncodingFeature.PARTS);
     public static final ClauseEncoding WHOLE = of(EncodingFeature.FURTHER);
-    public static final ClauseEncoding TRIPLES = of(EncodingFeature.ONLY_THREE_SETS);
     public static final ClauseEncoding EAGER = of(EncodingFeature.FURTHER, EncodingFeature.MULTI_PATTERNS);
     public static final ClauseEncoding RICH =
             of(EncodingFeature.PARTS, EncodingFeature.FURTHER, EncodingFeature.THREE_SETS, EncodingFeature.ALL_VALUES);
     public static final ClauseEncoding SENDERS = of(EncodingFeature.BY_SENDERS, EncodingFeature.FURTHER);
     public static final ClauseEncoding NARROW = of(EncodingFeature.BY_SENDERS, EncodingFeature.FEW_INSTANCES);
     public static final ClauseEncoding QUORUMS = of(EncodingFeature.BY_QUORUMS, EncodingFeature.MULTI_PATTERNS);
-    public static final ClauseEncoding SIDES =
-            QUORUMS.with(EncodingFeature.FIRST_POSITIONS, EncodingFeature.BOTH_SIDES);
-    public static final ClauseEncoding SPARSE =
-            QUORUMS.with(EncodingFeature.FIRST_POSITIONS, EncodingFeature.FEW_PAIRS);
-    public static final ClauseEncoding SHALLOW = NARROW.with(EncodingFeature.LATE_WITNESSES);
 
     /** Copies the set. */
     public ClauseEncoding {

@@ -38,9 +38,9 @@ public final class QuorumAxioms {
     private final Function size;
     private final Function membership;
     private final Term liars;
-    final Var s;
-    final Var t;
-    final Var u;
+    private final Var s;
+    private final Var t;
+    private final Var u;
 
     /**
      * For one set of liars, which has no variables.
@@ -75,26 +75,7 @@ public final class QuorumAxioms {
         return axioms;
     }
 
-    /** Further axioms: sets meet among the liars too, and there is an honest process to speak of unless all lie. */
-    public List<TriggeredAxiom> ofBothSides() {
-        Term common = witness("lying in both", s, t);
-        Term honest = witness("honest in both", s, t);
-        Term meet = and(in(common, liars), in(common, s), in(common, t));
-        List<TriggeredAxiom> axioms = new ArrayList<>();
-        axioms.add(ofTwo("lying in both", or(le(add(lying(s), lying(t)), size(liars)), meet)));
-        axioms.addAll(ofSomebody());
-        axioms.add(TriggeredAxiom.of("focus", near(honest), central(s), central(t), honest));
-        return axioms;
-    }
-
-    List<TriggeredAxiom> ofSomebody() {
-        Term somebody = witness("somebody honest");
-        return List.of(
-                TriggeredAxiom.of("somebody honest", or(le(honest(), integer(0)), isHonest(somebody))),
-                TriggeredAxiom.of("focus", near(somebody)));
-    }
-
-    List<TriggeredAxiom> ofOneSet() {
+    private List<TriggeredAxiom> ofOneSet() {
         Term zero = integer(0);
         Term member = witness("honest member", s);
         Term outsider = witness("honest outsider", s);
@@ -111,17 +92,17 @@ public final class QuorumAxioms {
                 ofOne("lying outsider", or(le(size(liars), lying(s)), and(in(other, liars), not(in(other, s))))));
     }
 
-    TriggeredAxiom moreHonest() {
+    private TriggeredAxiom moreHonest() {
         Term more = witness("more honest", s, t);
         return ofTwo("more honest", or(le(honest(s), honest(t)), and(isHonest(more), in(more, s), not(in(more, t)))));
     }
 
-    TriggeredAxiom moreLying() {
+    private TriggeredAxiom moreLying() {
         Term liar = witness("more lying", s, t);
         return ofTwo("more lying", or(le(lying(s), lying(t)), and(in(liar, liars), in(liar, s), not(in(liar, t)))));
     }
 
-    TriggeredAxiom honestInBoth() {
+    private TriggeredAxiom honestInBoth() {
         Term common = witness("honest in both", s, t);
         return ofTwo(
                 "honest in both",
@@ -129,7 +110,7 @@ public final class QuorumAxioms {
     }
 
     /** Here and in the next, t is a part of the mailbox u. That is why they are chosen; they are true of any three sets. */
-    TriggeredAxiom heardButNotCounted() {
+    private TriggeredAxiom heardButNotCounted() {
         Term missed = witness("heard but not counted", s, t, u);
         Term arrive = le(add(honest(s), honest(u)), add(honest(), honest(t)));
         return TriggeredAxiom.of(
@@ -164,11 +145,11 @@ public final class QuorumAxioms {
     }
 
     /** True, and brings the size into the solver's sight. */
-    Term isMentioned(Term set) {
+    private Term isMentioned(Term set) {
         return le(integer(0), size(set));
     }
 
-    static Term partOf(Term part, Term whole) {
+    private static Term partOf(Term part, Term whole) {
         return apply(Function.of("part of", List.of(part.sort(), whole.sort()), Sort.BOOL, Role.SEED), part, whole);
     }
 
@@ -180,7 +161,7 @@ public final class QuorumAxioms {
         return TriggeredAxiom.of(name, matrix, near(s), size(s), near(t), size(t));
     }
 
-    Term size(Term set) {
+    private Term size(Term set) {
         return apply(size, set);
     }
 
@@ -200,11 +181,11 @@ public final class QuorumAxioms {
         return not(in(process, liars));
     }
 
-    Term in(Term process, Term set) {
+    private Term in(Term process, Term set) {
         return apply(membership, process, set);
     }
 
-    static Term witness(String name, Term... sets) {
+    private static Term witness(String name, Term... sets) {
         List<Sort> sorts = Arrays.stream(sets).map(Term::sort).toList();
         return apply(Function.of(name, sorts, Sort.PID, Role.SKOLEM), sets);
     }

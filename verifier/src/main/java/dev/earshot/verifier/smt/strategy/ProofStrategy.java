@@ -48,9 +48,6 @@ public record ProofStrategy(
             new ProofStrategy("first/large-sets", Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER)
                     .normalised()
                     .with(EncodingFeature.LARGE_SETS),
-            new ProofStrategy("first/large-sets-split", Stage.FIRST, NARROW, Premises.ALL, CaseSplitting.SPLIT)
-                    .normalised()
-                    .with(EncodingFeature.LARGE_SETS),
             new ProofStrategy("first/narrow", Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
             byModels("short/models", Stage.SHORT, 3),
             byModels("short/models-of-phase", Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
@@ -62,19 +59,6 @@ public record ProofStrategy(
                     .with(EncodingFeature.PROGRESSIONS)
                     .taking(4)
                     .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("short/sparse", Stage.SHORT, SPARSE, Premises.ALL, CaseSplitting.UNGUESSED)
-                    .onlyFor(StrategyApplicability.NESTED_COUNTS),
-            new ProofStrategy("short/lean", Stage.SHORT, LEAN, Premises.ALL, CaseSplitting.SPLIT),
-            new ProofStrategy("short/quorums", Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("short/narrow-unsplit", Stage.SHORT, NARROW, Premises.ALL, CaseSplitting.BY_SOLVER),
-            new ProofStrategy("short/narrow-needed", Stage.SHORT, NARROW, Premises.NEEDED, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("short/senders-needed", Stage.SHORT, SENDERS, Premises.NEEDED, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("short/whole-needed", Stage.SHORT, WHOLE, Premises.NEEDED, CaseSplitting.SPLIT),
-            new ProofStrategy("short/lean-needed", Stage.SHORT, LEAN, Premises.NEEDED, CaseSplitting.SPLIT),
-            new ProofStrategy("short/sides", Stage.SHORT, SIDES, Premises.ALL, CaseSplitting.SPLIT),
             new ProofStrategy("short/subgroups", Stage.SHORT, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
                     .with(EncodingFeature.PROGRESSIONS, EncodingFeature.SUBGROUPS)
@@ -83,25 +67,8 @@ public record ProofStrategy(
                     .normalised()
                     .with(EncodingFeature.DOUBLE_COUNTING)
                     .onlyFor(StrategyApplicability.RELATIONS),
-            new ProofStrategy("long/shallow-positions", Stage.LONG, SHALLOW, Premises.ALL, CaseSplitting.SPLIT)
-                    .in(SequentPreprocessing.BY_POSITIONS)
-                    .onlyFor(StrategyApplicability.NEIGHBOURS),
-            new ProofStrategy("long/whole-positions", Stage.LONG, WHOLE, Premises.ALL, CaseSplitting.SPLIT)
-                    .in(SequentPreprocessing.BY_POSITIONS)
-                    .onlyFor(StrategyApplicability.NEIGHBOURS),
-            new ProofStrategy("long/narrow", Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("long/senders", Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("long/lean", Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
-            new ProofStrategy("long/whole", Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
-            new ProofStrategy("long/triples", Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
+            byModels("long/models", Stage.LONG, 20).from(Premises.NEEDED_OR_ALL),
             new ProofStrategy("long/eager", Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
-            new ProofStrategy("long/quorums", Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
-            new ProofStrategy("long/sides", Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT)
-                    .onlyFor(StrategyApplicability.COUNTS),
             new ProofStrategy("last/rich", Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
 
     /** Goes on with a search by models that its budget has ended, once small groups have no counterexample. */
@@ -151,15 +118,11 @@ public record ProofStrategy(
         return switch (tier) {
             case LEAN -> ClauseEncoding.LEAN;
             case WHOLE -> ClauseEncoding.WHOLE;
-            case TRIPLES -> ClauseEncoding.TRIPLES;
             case EAGER -> ClauseEncoding.EAGER;
-            case RICH -> ClauseEncoding.RICH;
+            case RICH, TRIPLES -> ClauseEncoding.RICH;
             case SENDERS -> ClauseEncoding.SENDERS;
-            case NARROW -> ClauseEncoding.NARROW;
-            case QUORUMS -> ClauseEncoding.QUORUMS;
-            case SIDES -> ClauseEncoding.SIDES;
-            case SPARSE -> ClauseEncoding.SPARSE;
-            case SHALLOW -> ClauseEncoding.SHALLOW;
+            case NARROW, SHALLOW -> ClauseEncoding.NARROW;
+            case QUORUMS, SIDES, SPARSE -> ClauseEncoding.QUORUMS;
         };
     }
 
@@ -179,6 +142,10 @@ public record ProofStrategy(
 
     private ProofStrategy in(SequentPreprocessing other) {
         return new ProofStrategy(name, stage, tier, encoding, premises, cases, other, scope, tenths);
+    }
+
+    private ProofStrategy from(Premises other) {
+        return new ProofStrategy(name, stage, tier, encoding, other, cases, form, scope, tenths);
     }
 
     private ProofStrategy taking(int other) {
@@ -230,9 +197,10 @@ public record ProofStrategy(
         ALL,
         /** All, but only if the strategy before ran out of instances: its normal form may have dropped too much. */
         ALL_IF_STUCK,
-        /** Those without which a small group has a counterexample. */
-        NEEDED,
-        /** Those, and then all if the solver runs out of instances: only larger groups may need the others. */
+        /**
+         * Those without which a small group has a counterexample, so that a needless invariant cannot distract the solver.
+         * Then all, if it runs out of instances: only larger groups may need the others.
+         */
         NEEDED_OR_ALL
     }
 
@@ -245,8 +213,6 @@ public record ProofStrategy(
         /** The solver, in one check. That is cheaper where the hypothesis is irrelevant. */
         BY_SOLVER,
         /** Each case is a leaf, in which its witnesses are constants. */
-        SPLIT,
-        /** As {@link #SPLIT}, but no witness is guessed for the goal. */
-        UNGUESSED
+        SPLIT
     }
 }

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.smt.strategy;
 
 import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.normal.SequentNormaliser;
 
 /** How a strategy rewrites a sequent before it is split. */
@@ -9,16 +8,13 @@ public enum SequentPreprocessing {
     /** Not at all. */
     PLAIN,
     /** To its normal form. */
-    NORMAL,
-    /** The first process and neighbours are known by their positions only. */
-    BY_POSITIONS;
+    NORMAL;
 
     /** A sequent that is valid only if the given one is. */
     public Sequent of(Sequent plain) {
         return switch (this) {
             case PLAIN -> plain;
             case NORMAL -> SequentNormaliser.of(plain);
-            case BY_POSITIONS -> Splitting.byPositions(plain);
         };
     }
 }

@@ -12,7 +12,6 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Symbol;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.lemmas.DoubleCountedRelation;
 import java.util.HashSet;
 import java.util.List;
@@ -30,14 +29,10 @@ public enum StrategyApplicability {
     SEVERAL_ROUNDS_WITH_LIARS,
     /** Those with a count. */
     COUNTS,
-    /** Those with a count whose condition counts again, or orders by a rank. */
-    NESTED_COUNTS,
     /** Those that count by positions. */
     POSITIONS,
     /** Those that count the rows of a relation between processes. */
-    RELATIONS,
-    /** Those that speak of the first process or of neighbours. */
-    NEIGHBOURS;
+    RELATIONS;
 
     boolean includes(Sequent sequent) {
         return switch (this) {
@@ -45,11 +40,9 @@ public enum StrategyApplicability {
             case SEVERAL_ROUNDS -> rounds(sequent) > 1;
             case SEVERAL_ROUNDS_WITH_LIARS -> rounds(sequent) > 1 && hasAlteredMessages(sequent);
             case COUNTS -> hasCount(sequent, any -> true);
-            case NESTED_COUNTS -> hasCount(sequent, StrategyApplicability::isOfCountsOrRanks);
             case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
             case RELATIONS ->
                 !DoubleCountedRelation.in(formulas(sequent).toList()).isEmpty();
-            case NEIGHBOURS -> !Splitting.byPositions(sequent).equals(sequent);
         };
     }
 
@@ -90,21 +83,5 @@ public enum StrategyApplicability {
 
     private static boolean isCount(Term term) {
         return term instanceof Bind bind && bind.is(Binder.COUNT);
-    }
-
-    /** Whether the condition counts again, or orders by the result of a mailbox operation such as the k-th smallest. */
-    private static boolean isOfCountsOrRanks(Term condition) {
-        return Rewriting.contains(
-                condition,
-                part -> isCount(part)
-                        || (part instanceof Apply order
-                                && order.is(Operator.LT)
-                                && order.arguments().stream().anyMatch(StrategyApplicability::isResult)));
-    }
-
-    private static boolean isResult(Term term) {
-        return term instanceof Apply apply
-                && apply.symbol() instanceof Function function
-                && function.role() == Role.OPERATOR;
     }
 }

@@ -18,7 +18,6 @@ import dev.earshot.verifier.formula.structure.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The axioms against their meaning, for all choices of three sets and the liars among one or two processes. */
@@ -31,8 +30,7 @@ class QuorumAxiomsTest {
     private static final Function WITNESS = Function.of("w", List.of(), Sort.PID, Role.SKOLEM);
 
     private final QuorumAxioms quorums = new QuorumAxioms(SIZE, IN, LIARS);
-    private final List<TriggeredAxiom> axioms = Stream.concat(quorums.axioms().stream(), quorums.ofBothSides().stream())
-            .toList();
+    private final List<TriggeredAxiom> axioms = quorums.axioms();
     private final List<Structure> all = structures();
 
     private static Function member(Object set) {
@@ -119,20 +117,8 @@ class QuorumAxiomsTest {
     }
 
     @Test
-    void so_does_every_axiom_of_the_sparse_tier() {
-        for (TriggeredAxiom axiom : new SparseQuorumAxioms(quorums).axioms()) {
-            assertThat(axiom.name().equals("focus") ? Literal.TRUE : axiom.matrix())
-                    .as(axiom.name())
-                    .isIn(Stream.concat(Stream.of(Literal.TRUE), axioms.stream().map(TriggeredAxiom::matrix))
-                            .toList());
-            Term meaning = meaning(axiom, true);
-            assertThat(all).as(axiom.name()).allMatch(structure -> Evaluator.holds(meaning, structure));
-        }
-    }
-
-    @Test
     void none_holds_with_just_any_process_for_its_witness() {
-        assertThat(withWitnesses()).hasSize(11).allSatisfy(axiom -> {
+        assertThat(withWitnesses()).hasSize(9).allSatisfy(axiom -> {
             Term wrong = meaning(axiom, false);
             assertThat(all).anyMatch(structure -> !Evaluator.holds(wrong, structure));
         });

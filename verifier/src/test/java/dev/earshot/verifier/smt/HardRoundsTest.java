@@ -10,22 +10,18 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.Topology;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each kind of argument is proved by the strategy for it, with no search of small groups, and not if it is off by one. */
+/** Each kind of argument is proved by the short attempts, with no search of small groups, and not if it is off by one. */
 @Tag("slow")
-class LateTiersTest {
-    private final Z3 z3 = new Z3();
+class HardRoundsTest {
 
     /** A process with one round, in which it may hear of f liars. */
     abstract static class OneRound extends RoundProcess<Integer, Integer> {
@@ -158,19 +154,15 @@ class LateTiersTest {
                 .get(0);
     }
 
-    private boolean proves(Tier tier, Sequent sequent) {
-        ProofStrategy strategy = ProofStrategy.TABLE.stream()
-                .filter(it -> it.tier() == tier && it.appliesTo(sequent))
-                .findFirst()
-                .orElseThrow();
-        return new ProofSearch(
-                        Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {}, AttemptTrace.none())
-                .proves(sequent, strategy);
+    private boolean proves(Sequent sequent) {
+        return new ProofSearch.Goal(new Prover(Settings.USUAL), sequent)
+                .persist()
+                .isPresent();
     }
 
-    private void assertFalse(Tier tier, Sequent wrong, int n) {
+    private void assertFalse(Sequent wrong, int n) {
         assertThat(new Prover(Settings.USUAL).refute(wrong, n)).isInstanceOf(SearchResult.Found.class);
-        assertThat(proves(tier, wrong)).isFalse();
+        assertThat(proves(wrong)).isFalse();
     }
 
     private static Sequent halves(int spare, int rounding) {
@@ -188,9 +180,9 @@ class LateTiersTest {
 
     @Test
     void trimmed_ranges_meet_so_midpoints_are_half_as_far_apart() {
-        assertThat(proves(Tier.SPARSE, halves(1, 1))).isTrue();
-        assertFalse(Tier.SPARSE, halves(0, 1), 3);
-        assertFalse(Tier.SPARSE, halves(1, 0), 4);
+        assertThat(proves(halves(1, 1))).isTrue();
+        assertFalse(halves(0, 1), 3);
+        assertFalse(halves(1, 0), 4);
     }
 
     private static Sequent locked(int outside, int heard) {
@@ -211,9 +203,9 @@ class LateTiersTest {
 
     @Test
     void a_count_inside_a_count_finds_the_locked_value() {
-        assertThat(proves(Tier.SPARSE, locked(0, 0))).isTrue();
-        assertFalse(Tier.SPARSE, locked(1, 0), 5);
-        assertFalse(Tier.SPARSE, locked(0, 1), 5);
+        assertThat(proves(locked(0, 0))).isTrue();
+        assertFalse(locked(1, 0), 5);
+        assertFalse(locked(0, 1), 5);
     }
 
     private static Sequent seen(int further) {
@@ -233,7 +225,7 @@ class LateTiersTest {
 
     @Test
     void a_token_comes_from_one_step_further_and_not_from_two() {
-        assertThat(proves(Tier.SHALLOW, seen(1))).isTrue();
-        assertFalse(Tier.SHALLOW, seen(2), 3);
+        assertThat(proves(seen(1))).isTrue();
+        assertFalse(seen(2), 3);
     }
 }
