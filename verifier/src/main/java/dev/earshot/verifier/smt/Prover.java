@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -142,10 +143,25 @@ public final class Prover {
      * @return the result for each sequent
      */
     public List<SmallGroups> searched(List<Sequent> alike, int least) {
+        return searched(alike, least, any -> true);
+    }
+
+    /**
+     * The same for sequents that have proofs. Every group is searched for all of them together. Where that gives up, only
+     * those are searched alone whose smaller groups were covered: the others would give up again.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<SmallGroups> searchedAfterProofs(List<Sequent> alike, int least) {
+        return searched(alike, least, small -> !small.hasGapUpTo(small.next() - 1));
+    }
+
+    private List<SmallGroups> searched(List<Sequent> alike, int least, Predicate<SmallGroups> isRetriedAlone) {
         List<SmallGroups> all =
                 alike.stream().map(each -> new SmallGroups(each, least)).toList();
         for (int n = least; n <= largestChecked(least); n++) {
-            search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n);
+            search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n, isRetriedAlone);
         }
         return all;
     }
@@ -220,7 +236,7 @@ public final class Prover {
      * A search that is hard nearly always has nothing to find. So once one has used up its units, those that follow for
      * the same goals and n get only a brief look.
      */
-    private void search(List<SmallGroups> alike, int n) {
+    private void search(List<SmallGroups> alike, int n, Predicate<SmallGroups> isRetriedAlone) {
         long units = settings.finite().perCheck();
         List<SmallGroups> open = alike;
         while (open.size() > 1) {
@@ -237,7 +253,13 @@ public final class Prover {
                 return;
             }
             if (!(search instanceof SearchResult.Found found)) {
-                open.forEach(each -> searchAlone(each, n, FiniteSolver.isHard(search, units) ? brief() : units));
+                for (SmallGroups each : open) {
+                    if (isRetriedAlone.test(each)) {
+                        searchAlone(each, n, FiniteSolver.isHard(search, units) ? brief() : units);
+                    } else {
+                        each.found(n, search);
+                    }
+                }
                 return;
             }
             // each gets a counterexample of its own, whatever else is asked at the same time

@@ -223,8 +223,9 @@ final class ShortAttempts {
     }
 
     private List<SmallGroups> searchTogether(List<Labelled> premises) {
-        return prover.searched(
-                together(premises).stream().map(ObligationForm::sequent).toList(),
-                session.groups().least());
+        List<Sequent> sequents =
+                together(premises).stream().map(ObligationForm::sequent).toList();
+        int least = session.groups().least();
+        return isQuick ? prover.searched(sequents, least) : prover.searchedAfterProofs(sequents, least);
     }
 }
