@@ -3,6 +3,7 @@ package dev.earshot.verifier.store;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.attempts.AttemptTrace;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.Settings;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -102,6 +104,11 @@ public final class TaskResultCache {
                         obligation.kind(), obligation.alternatives(), obligation.consistent(), settings, patience));
     }
 
+    /** What stands for a formula in a stored result; empty if it has free variables, or cannot be identified. */
+    public Optional<String> hashOf(Term formula) {
+        return formula.free().isEmpty() ? keys.of(List.of(formula)) : Optional.empty();
+    }
+
     /** The place of one task's result. */
     public final class Entry<R extends Record> {
         private final Class<R> type;
@@ -125,8 +132,14 @@ public final class TaskResultCache {
 
         /** The result of an earlier verification. */
         public Optional<R> find() {
+            return find(any -> true);
+        }
+
+        /** The same, if it fits. */
+        public Optional<R> find(Predicate<R> fits) {
             Optional<R> found = key.flatMap(it -> store.read(it).filter(text -> !made.contains(it)))
-                    .flatMap(text -> RecordCodec.read(type, text));
+                    .flatMap(text -> RecordCodec.read(type, text))
+                    .filter(fits);
             if (attempts.isOn() && found.isPresent() && recalled.add(key.orElseThrow())) {
                 String task = type.getName().substring(type.getName().lastIndexOf('.') + 1);
                 attempts.add(Attempt.Kind.CACHE, task.replace('$', '.'), subject, Attempt.Result.CACHED, 0);

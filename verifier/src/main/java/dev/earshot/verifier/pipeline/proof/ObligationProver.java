@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -101,7 +102,13 @@ public final class ObligationProver {
         this.scheduler = scheduler;
         this.counterexamples = new CounterexampleVerdicts(prover, executors, culprits, className);
         this.told = told;
-        this.shortAttempts = new ShortAttempts(session, prover, obligations, infers, options.quick());
+        this.shortAttempts = new ShortAttempts(
+                session,
+                prover,
+                new ProofsByPremises(session, prover, options.proving(), results),
+                obligations,
+                infers,
+                options.quick());
         this.store = new StoredAttempts(session, options, results, shortAttempts);
         this.verdicts = new ObligationVerdicts(session, className);
         this.single =
@@ -222,6 +229,10 @@ public final class ObligationProver {
     }
 
     private ObligationDecisions confirmed(ObligationDecisions decisions) {
+        pending(decisions).stream()
+                .map(form -> scheduler.workers().start(Executors.callable(() -> shortAttempts.narrow(form.single()))))
+                .toList()
+                .forEach(Workers::result);
         Map<ProofObligation, ObligationDecision> decided = new LinkedHashMap<>(decisions.byObligation());
         decided.replaceAll((obligation, decision) -> {
             if (decision.smallGroups() != InSmallGroups.PENDING) {
@@ -373,17 +384,18 @@ public final class ObligationProver {
         Optional<ShortProof> unchecked = shortAttempts.proof(obligation);
         if (unchecked.isPresent()) {
             provisional.put(obligation, patience);
-            ObligationForm form = unchecked.get().form();
-            Outcome outcome = unchecked.get().outcome();
+            ShortProof proof = unchecked.get();
+            ObligationForm form = proof.form();
+            Verdict verdict = verdicts.provedIfPossible(form.asked());
             return new ObligationDecision(
                     verdicts.report(
                             obligation,
-                            verdicts.verdictIfPossible(form.asked(), outcome),
-                            outcome.effort(),
+                            verdict,
+                            proof.effort(),
                             start,
-                            false),
+                            proof.outcome().isEmpty()),
                     Optional.of(obligation.alternatives().get(0)),
-                    Optional.of(outcome),
+                    proof.outcome().map(Outcome.class::cast),
                     false,
                     InSmallGroups.PENDING,
                     form.composed());

@@ -39,13 +39,9 @@ final class ObligationVerdicts {
     }
 
     /** A proof counts only if its premises are known to be possible. */
-    Verdict verdictIfPossible(ProofObligation obligation, @Nullable Outcome outcome) {
-        Verdict verdict = verdict(obligation, outcome);
-        if (!(verdict instanceof Verdict.Proved)) {
-            return verdict;
-        }
+    Verdict provedIfPossible(ProofObligation obligation) {
         return switch (session.possibility(obligation)) {
-            case SEEN -> verdict;
+            case SEEN -> proved;
             case NONE -> new Verdict.Vacuous("the premises contradict each other for every n, so any proof is vacuous");
             case NOT_KNOWN ->
                 unknown("there is a proof, but no group was found that satisfies its premises, " + searched()
@@ -53,10 +49,8 @@ final class ObligationVerdicts {
         };
     }
 
-    private Verdict verdict(ProofObligation obligation, @Nullable Outcome outcome) {
-        if (outcome instanceof Outcome.Proved) {
-            return proved;
-        }
+    /** The verdict on an obligation without a proof, and without a counterexample that can be executed. */
+    Verdict unproved(ProofObligation obligation, @Nullable Outcome outcome) {
         if (obligation.kind() == Obligation.Kind.POSSIBLE) {
             return switch (session.possibility(obligation)) {
                 case NONE -> new Verdict.Vacuous(whyImpossible(obligation));

@@ -32,14 +32,23 @@ import java.util.stream.Stream;
  * <p>Each piece of work is done once, when it is first asked for. Any number of threads may ask.
  */
 final class ShortAttempts {
-    /** A proof of one form of an obligation. */
-    record ShortProof(ObligationForm form, Outcome.Proved outcome) {}
+    /**
+     * A proof of one form of an obligation.
+     *
+     * @param outcome empty if the proof is from the store, which keeps no certificates
+     */
+    record ShortProof(ObligationForm form, Optional<Outcome.Proved> outcome, long effort) {
+        ShortProof(ObligationForm form, Outcome.Proved outcome) {
+            this(form, Optional.of(outcome), outcome.effort());
+        }
+    }
 
     /** A search for a proof after its opening strategies. */
     private record Glance(ProofSearch.Goal goal, Optional<Outcome.Proved> proof, long nanos) {}
 
     private final Session session;
     private final Prover prover;
+    private final ProofsByPremises store;
     private final boolean infers;
     private final boolean isQuick;
 
@@ -50,6 +59,7 @@ final class ShortAttempts {
     private final Map<List<Labelled>, List<ProofObligation>> alike;
 
     private final Memo<ObligationForm, Optional<Outcome.Proved>> recalled = new Memo<>(this::recall);
+    private final Memo<ObligationForm, Optional<ShortProof>> first = new Memo<>(this::findOrProve);
     private final Memo<ObligationForm, Glance> glances = new Memo<>(this::glance);
     private final Memo<ObligationForm, Optional<ShortProof>> continued = new Memo<>(this::continueProof);
     private final Memo<ObligationForm, SmallGroups> searchedAlone = new Memo<>(this::searchAlone);
@@ -59,9 +69,16 @@ final class ShortAttempts {
      * @param infers whether inference follows, which cuts a composed form for less than most strategies cost
      * @param isQuick whether no proof is wanted
      */
-    ShortAttempts(Session session, Prover prover, List<ProofObligation> obligations, boolean infers, boolean isQuick) {
+    ShortAttempts(
+            Session session,
+            Prover prover,
+            ProofsByPremises store,
+            List<ProofObligation> obligations,
+            boolean infers,
+            boolean isQuick) {
         this.session = session;
         this.prover = prover;
+        this.store = store;
         this.infers = infers;
         this.isQuick = isQuick;
         this.hasMemory = !session.memory().isEmpty();
@@ -138,13 +155,38 @@ final class ShortAttempts {
     }
 
     private Optional<ShortProof> standing(ObligationForm form) {
-        return proofOf(form).filter(any -> counterexampleTo(form).isEmpty()).map(it -> new ShortProof(form, it));
+        return proofOf(form).filter(any -> counterexampleTo(form).isEmpty());
     }
 
-    private Optional<Outcome.Proved> proofOf(ObligationForm form) {
-        return isQuick || !appliesTo(form.single())
-                ? Optional.empty()
-                : recalled.of(form).or(() -> glances.of(form).proof());
+    private Optional<ShortProof> proofOf(ObligationForm form) {
+        return isQuick || !appliesTo(form.single()) ? Optional.empty() : first.of(form);
+    }
+
+    private Optional<ShortProof> findOrProve(ObligationForm form) {
+        return recalled.of(form)
+                .map(proof -> new ShortProof(form, proof))
+                .or(() -> store.find(form).map(effort -> new ShortProof(form, Optional.empty(), effort)))
+                .or(() -> glances.of(form).proof().map(proof -> kept(form, proof)));
+    }
+
+    /** A proof with inferred lemmas must not replace the one without them, which the next verification asks for first. */
+    private ShortProof kept(ObligationForm form, Outcome.Proved proof) {
+        if (!hasMemory) {
+            store.keep(form, proof);
+        }
+        return new ShortProof(form, proof);
+    }
+
+    /** Stores a new short proof of the obligation under the premises that it has used. */
+    void narrow(ProofObligation obligation) {
+        if (!hasMemory) {
+            proof(obligation).ifPresent(it -> it.outcome().ifPresent(outcome -> store.narrow(it.form(), outcome)));
+        }
+    }
+
+    /** The short proof that an earlier verification has stored, unless it is overruled. */
+    Optional<ShortProof> stored(ProofObligation obligation) {
+        return standing(lastForm(obligation)).filter(it -> it.outcome().isEmpty());
     }
 
     private Optional<Outcome.Refuted> counterexampleTo(ObligationForm form) {
@@ -208,7 +250,7 @@ final class ShortAttempts {
                 || counterexampleTo(form).isPresent()) {
             return Optional.empty();
         }
-        return glances.of(form).goal().persist().map(it -> new ShortProof(form, it));
+        return glances.of(form).goal().persist().map(it -> kept(form, it));
     }
 
     private SmallGroups searchAlone(ObligationForm form) {

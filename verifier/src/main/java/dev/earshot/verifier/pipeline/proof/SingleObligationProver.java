@@ -57,16 +57,21 @@ final class SingleObligationProver {
 
     /** Tries the obligation's own round, and then, where that has not settled it, its composed form. */
     ObligationDecision prove(ProofObligation obligation, Patience patience, LongAttemptBudget budget, long start) {
-        Optional<ShortProof> inferred = shortAttempts
+        Optional<ShortProof> known = shortAttempts
                 .inferred(obligation)
+                .or(() -> shortAttempts.stored(obligation))
                 .filter(it -> shortAttempts
                         .small(it.form())
                         .flatMap(SmallGroups::refuted)
                         .isEmpty());
-        if (inferred.isPresent()) {
-            Outcome proof = inferred.get().outcome();
-            Attempt attempt = new Attempt(proof, 0, proof.effort(), false);
-            return decision(inferred.get().form(), attempt, patience, budget, budget.requests(), start);
+        if (known.isPresent()) {
+            ShortProof proof = known.get();
+            Attempt attempt = new Attempt(
+                    proof.outcome().orElse(null),
+                    0,
+                    proof.effort(),
+                    proof.outcome().isEmpty());
+            return decision(proof.form(), attempt, patience, budget, budget.requests(), start);
         }
         if (shortAttempts.composed(obligation).isPresent()) {
             return proveComposed(obligation, patience, budget, start);
@@ -128,9 +133,9 @@ final class SingleObligationProver {
     /**
      * What the prover says of one form.
      *
-     * @param outcome null if the last alternative was proved only of groups that may not exist
+     * @param outcome null if the proof is from the store, or the last alternative was proved only of groups that may not exist
      * @param alternative the one that was proved; -1 if none was
-     * @param isRecalled whether it is a failure from the store
+     * @param isRecalled whether it is from the store
      */
     private record Attempt(@Nullable Outcome outcome, int alternative, long effort, boolean isRecalled) {}
 
@@ -185,7 +190,7 @@ final class SingleObligationProver {
             verdict = shown.verdict();
             outcome = shown.model();
         } else {
-            verdict = verdicts.verdictIfPossible(asked, outcome);
+            verdict = attempt.alternative() >= 0 ? verdicts.provedIfPossible(asked) : verdicts.unproved(asked, outcome);
         }
         InSmallGroups bounded = inSmallGroups(shortAttempts.small(form));
         boolean hasGap = bounded == InSmallGroups.HOLDS_WHERE_SEARCHED;
