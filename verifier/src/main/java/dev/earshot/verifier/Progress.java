@@ -6,6 +6,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.attempts.Attempt;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -117,24 +118,26 @@ public interface Progress {
      *
      * @param goal the name of the first obligation that is open
      * @param step an executed counterexample to it
+     * @param unrelated the fields that play no part in that step
      * @param advice why the search has ended, and what the author can do
      *
      * @hidden
      */
     @Internal
-    default void gaveUp(String goal, Optional<Trace> step, String advice) {}
+    default void gaveUp(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {}
 
     /**
      * A goal does not follow from the invariants so far. The verification goes on, and may still prove or refute it.
      *
      * @param goal the name of the obligation
      * @param step an executed counterexample to it
+     * @param unrelated the fields that play no part in that step
      * @param advice how far the search is, and what the author can do
      *
      * @hidden
      */
     @Internal
-    default void stillOpen(String goal, Optional<Trace> step, String advice) {}
+    default void stillOpen(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {}
 
     /**
      * A claim is open, and only the long searches for runs can still decide it.

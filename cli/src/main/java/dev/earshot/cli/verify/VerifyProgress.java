@@ -17,6 +17,7 @@ import dev.earshot.verifier.report.RunStory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -138,21 +139,21 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     @Override
-    public void gaveUp(String open, Optional<Trace> step, String advice) {
-        String text = ofOpenGoal("inference has failed", open, step, advice);
+    public void gaveUp(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
+        String text = ofOpenGoal("inference has failed", open, step, unrelated, advice);
         decided.gaveUp(text);
         progress.say(text);
     }
 
     @Override
-    public void stillOpen(String open, Optional<Trace> step, String advice) {
-        progress.say(ofOpenGoal("there is no proof yet", open, step, advice));
+    public void stillOpen(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
+        progress.say(ofOpenGoal("there is no proof yet", open, step, unrelated, advice));
     }
 
-    private String ofOpenGoal(String state, String open, Optional<Trace> step, String advice) {
+    private String ofOpenGoal(String state, String open, Optional<Trace> step, Set<String> unrelated, String advice) {
         return "so far   " + protocol.name() + ": " + state + "; the open goal is \"" + open + "\"\n"
                 + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunStory.of(it)
-                                + RunTable.of(it, tableWidth))
+                                + RunTable.without(unrelated, it, tableWidth))
                         .orElse("")
                 + "  " + advice;
     }

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -147,7 +148,8 @@ class DecidedTest {
 
     @Test
     void an_inference_that_has_failed_leaves_its_open_goal() {
-        assertThat(interruptedAfter(progress -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), "state one")))
+        assertThat(interruptedAfter(
+                        progress -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), Set.of(), "state one")))
                 .endsWith("""
                         so far   OneThirdRule: inference has failed; the open goal is "Vote keeps: claimed"
                           state one
@@ -171,7 +173,10 @@ class DecidedTest {
         try (Decided decided = new Decided(console, null);
                 VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
             progress.stillOpen(
-                    "Vote keeps: claimed", Optional.of(Trace.execute(protocol, schedule, "claimed")), "state one");
+                    "Vote keeps: claimed",
+                    Optional.of(Trace.execute(protocol, schedule, "claimed")),
+                    Set.of(),
+                    "state one");
         }
 
         assertThat(bytes.toString(UTF_8)).contains("1 Vote");

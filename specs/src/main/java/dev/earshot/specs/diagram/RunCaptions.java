@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -111,12 +112,18 @@ final class RunCaptions {
 
     /** The fields that changed, as in {@code x=1}. The field of a decision is left to {@link #output}. */
     static List<String> changes(RunView run, RunStep step, ProcessStep cell) {
+        return changes(run, step, cell, Set.of());
+    }
+
+    /** The same without the fields of these names. */
+    static List<String> changes(RunView run, RunStep step, ProcessStep cell, Set<String> hidden) {
         boolean decides = run.source() == RunView.Source.DECIDING && cell.outputChanged();
         List<String> parts = new ArrayList<>();
         for (int i : step.heardOf().isEmpty() ? telling(run, step) : cell.changed()) {
             String field = run.fields().get(i);
             String value = cell.values().get(i);
-            if (!(decides && field.equals("decision") && cell.output().equals(Optional.of(value)))) {
+            if (!hidden.contains(field)
+                    && !(decides && field.equals("decision") && cell.output().equals(Optional.of(value)))) {
                 parts.add(field + "=" + value);
             }
         }

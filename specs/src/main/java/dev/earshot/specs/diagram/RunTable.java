@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
@@ -63,8 +64,10 @@ public final class RunTable {
     private final Optional<Violation> marked;
 
     private final int width;
+    private final Set<String> hidden;
 
-    private RunTable(RunView run, StepRange window, Optional<Violation> marked, int width) {
+    private RunTable(RunView run, StepRange window, Optional<Violation> marked, int width, Set<String> hidden) {
+        this.hidden = hidden;
         this.width = width;
         this.marked = marked;
         this.run = run;
@@ -82,7 +85,16 @@ public final class RunTable {
         return of(run, StepRange.all(run), EarliestViolation.of(trace), width);
     }
 
-    /** The same, but of a long run or a large group only the last rounds, after a line that says so. */
+    /** The same without some fields. A last line names those. */
+    public static String without(Set<String> fields, Trace trace, int width) {
+        RunView run = RunView.of(trace);
+        List<String> hidden = run.fields().stream().filter(fields::contains).toList();
+        RunTable table = new RunTable(run, StepRange.all(run), EarliestViolation.of(trace), width, fields);
+        return table.text()
+                + (hidden.isEmpty() ? "" : "  fields that play no part: " + String.join(", ", hidden) + "\n");
+    }
+
+    /** The whole run, but of a long run or a large group only the last rounds, after a line that says so. */
     public static String abridged(Trace trace, int width) {
         RunView run = RunView.of(trace);
         int first = Math.max(0, run.last() - Math.max(2, MOST_BOXES / run.n()));
@@ -100,8 +112,11 @@ public final class RunTable {
     }
 
     private static String of(RunView run, StepRange window, Optional<Violation> marked, int width) {
-        RunTable table = new RunTable(run, window.within(run), marked, width);
-        return table.columns().orElseGet(table::list);
+        return new RunTable(run, window.within(run), marked, width, Set.of()).text();
+    }
+
+    private String text() {
+        return columns().orElseGet(this::list);
     }
 
     /** The line below the round in which the first invariant breaks; empty for other rounds. */
@@ -250,7 +265,7 @@ public final class RunTable {
                         .map(sent -> "sends " + sent)
                         .toList(),
                 events,
-                RunCaptions.changes(run, step, cell),
+                RunCaptions.changes(run, step, cell, hidden),
                 results);
     }
 }

@@ -278,7 +278,11 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {
-        stated.progress.gaveUp(open.obligation().name(), OpenGoalExample.executed(stated, open), advice(reason));
+        stated.progress.gaveUp(
+                open.obligation().name(),
+                OpenGoalExample.executed(stated, open),
+                open.unrelatedFields(),
+                advice(reason));
     }
 
     /** Promises no more than the search can do: it finds nothing about the state of which it cannot speak. */

@@ -162,6 +162,13 @@ final class FiniteSolver {
                 : new SearchResult.GaveUp(SKIPPED, result.effort());
     }
 
+    /** The first search of {@link #refuteLikelyValid} alone, with all the units. It gives up where there may be a structure. */
+    SearchResult exclude(Sequent sequent, int n, long units) {
+        return LargeConstantSubstitutes.of(sequent).isEmpty()
+                ? search(sequent, n, units, true).result()
+                : new SearchResult.GaveUp(SKIPPED, 0);
+    }
+
     /** Whether a search with these units gave up after its first part had used up its share. */
     static boolean isHard(SearchResult result, long units) {
         return result instanceof SearchResult.GaveUp && result.effort() >= units / QUICK;

@@ -12,6 +12,7 @@ import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
+import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.smt.strategy.ProofStrategy.CaseSplitting;
@@ -469,6 +470,18 @@ public final class Prover {
         return finite.refuteWithinBounds(sequent, n, settings.finite().perCheck())
                 .map(search -> traced("illustration", sequent.name(), n, search))
                 .orElseGet(() -> refute(sequent, n));
+    }
+
+    /**
+     * Searches at length for a counterexample that is not expected, among small integers alone. Unlike the bounded check, this
+     * can finish beside a guard against an overflow.
+     *
+     * @hidden
+     */
+    @Internal
+    public SearchResult refuteAmongSmallIntegers(Sequent sequent, int n, long units) {
+        Sequent small = LargeConstantSubstitutes.withoutFarBounds(sequent).orElse(sequent);
+        return traced("small-integers", sequent.name(), n, finite.exclude(small, n, units));
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ class FailedInferenceTest {
         public void at(int done, int total, String task) {}
 
         @Override
-        public void gaveUp(String goal, Optional<Trace> step, String advice) {
+        public void gaveUp(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {
             events.addAll(List.of(goal, step.isPresent() ? "a step" : "no step", advice));
         }
 

@@ -90,7 +90,7 @@ class ProofStagesTest {
         }
 
         @Override
-        public void stillOpen(String goal, Optional<Trace> step, String advice) {
+        public void stillOpen(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {
             all.add((step.isPresent() ? "step: " : "no step: ") + goal);
         }
 

@@ -30,12 +30,15 @@ final class AdviceChecker {
     /** Larger groups are not searched, even if the constraints allow no smaller one. */
     private static final int SEARCHED = 9;
     /** The size at which a state says most and is still short. */
-    private static final int SHOWN = 3;
+    static final int SHOWN = 3;
 
     private final Prover prover;
     private final List<Integer> sizes;
     private final BooleanSupplier cancelled;
     private long left = BUDGET;
+
+    /** The effort that is left for {@link #holdsAmongSmallIntegers}, which must not take that of the other trials. */
+    private long leftForSmallIntegers;
 
     /** @param allowed the smallest groups that the constraints allow */
     AdviceChecker(Settings settings, List<Integer> allowed, BooleanSupplier cancelled, AttemptTrace trace) {
@@ -55,6 +58,7 @@ final class AdviceChecker {
                 .filter(n -> n <= LARGEST || (n.equals(allowed.get(0)) && n <= SEARCHED))
                 .toList();
         this.cancelled = cancelled;
+        this.leftForSmallIntegers = settings.finite().perCheck();
     }
 
     private static Effort limited(Effort effort, long units) {
@@ -87,6 +91,23 @@ final class AdviceChecker {
     /** Whether small groups have no counterexample, as far as their search finishes. */
     boolean holds(Sequent sequent) {
         return holdsUpTo(sequent) >= Math.min(SHOWN, sizes.isEmpty() ? 1 : sizes.get(sizes.size() - 1));
+    }
+
+    /** The largest n, of at most three, up to which small integers give no counterexample; 0 if there is none. */
+    int holdsAmongSmallIntegers(Sequent sequent) {
+        int largest = 0;
+        for (int n : sizes) {
+            if (n > SHOWN || leftForSmallIntegers <= 0 || cancelled.getAsBoolean()) {
+                break;
+            }
+            SearchResult search = prover.refuteAmongSmallIntegers(sequent, n, leftForSmallIntegers);
+            leftForSmallIntegers -= search.effort();
+            if (!(search instanceof SearchResult.None)) {
+                break;
+            }
+            largest = n;
+        }
+        return largest;
     }
 
     /** The largest n up to which there is no counterexample; 0 if one is found. */

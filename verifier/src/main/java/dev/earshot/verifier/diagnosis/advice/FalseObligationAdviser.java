@@ -208,7 +208,7 @@ final class FalseObligationAdviser {
     }
 
     private static String after(OpenObligation open) {
-        return open.system().rounds().size() > 1 ? " .after(" + open.previous() + ")" : "";
+        return AdviceFormatting.before(open.system(), open.round(0).index());
     }
 
     /** Says what the missing invariant has to speak of. */

@@ -97,14 +97,11 @@ record OpenObligation(RoundSystem system, ProofObligation obligation, Optional<C
 
     /** The round at whose end the first state of the sequent is, as in {@code Vote.class}. */
     String previous() {
-        int first = round(0).index();
-        int last = system.rounds().size() - 1;
-        return literal(system.rounds().get(first == system.places().opening() ? last : Math.max(0, first - 1)));
+        return AdviceFormatting.previous(system, round(0).index());
     }
 
-    /** Qualified, since a generic algorithm's rounds must be. */
     String literal(RoundRelation round) {
-        return system.name() + "." + round.name().split("#")[0] + ".class";
+        return AdviceFormatting.literal(system, round);
     }
 
     /** Whether it is about what a round does. */

@@ -87,21 +87,27 @@ final class UndecidedObligationAdviser {
                 : step.of(Cause.PROVER, OpenCaseExample.example(open, failure.leaf(), trials));
     }
 
-    private String evidence(OptionalInt held) {
-        if (held.orElse(1) <= 1) {
+    private String evidence(OptionalInt checked) {
+        int known = checked.orElse(0);
+        int held =
+                known >= AdviceChecker.SHOWN ? known : Math.max(known, trials.holdsAmongSmallIntegers(open.sequent()));
+        if (held <= 1) {
             return "no counterexample was found, but the search of small groups did not finish either";
         }
-        String none = "there is no counterexample to induction with few values up to n=" + held.getAsInt();
+        String none = "there is no counterexample to induction with few values up to n=" + held;
         List<Labelled> constraints = new Premises(open.system()).constraints();
         for (Function parameter : open.system().parameters()) {
             Labelled positive = new Labelled("positive", Terms.ge(Terms.apply(parameter), Terms.integer(1)));
             int first = trials.smallestGroup(OpenObligation.both(constraints, List.of(positive)))
                     .orElse(0);
-            if (first > held.getAsInt()) {
+            if (first > held) {
                 return none + ", but that says little: " + Vocabulary.fieldOf(parameter) + " >= 1 needs n=" + first;
             }
         }
-        return none + ", so no invariant is missing at these sizes";
+        return none
+                + (held < AdviceChecker.SHOWN
+                        ? ", but it is not known whether it holds for three processes"
+                        : ", so no invariant is missing at these sizes");
     }
 
     private List<Witness> given() {

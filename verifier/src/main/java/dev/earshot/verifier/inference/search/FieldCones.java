@@ -13,14 +13,12 @@ import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundLayout;
-import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -30,12 +28,14 @@ import java.util.stream.Stream;
 final class FieldCones {
     private final RoundSystem system;
     private final RoundLayout places;
+    private final FieldDependencies dependencies;
     private final StateAccessPaths parts;
 
     FieldCones(RoundSystem system, StateAccessPaths parts) {
         this.parts = parts;
         this.system = system;
         this.places = system.places();
+        this.dependencies = new FieldDependencies(system);
     }
 
     /** All that the start of a phase passes on to its rounds and to the claims. */
@@ -63,10 +63,10 @@ final class FieldCones {
                     .forEach(it -> cone.addAll(Rewriting.functions(it.formula())));
         }
         int round = goal.single.round();
-        Set<Function> needed = atStart(round, cone);
+        Set<Function> needed = dependencies.atStart(round, cone);
         for (int i = 0; i < goal.form.earlierRounds(); i++) {
-            round = previous(round);
-            needed = across(round, needed);
+            round = dependencies.previous(round);
+            needed = dependencies.across(round, needed);
             needed.addAll(conditions);
         }
         return needed;
@@ -80,8 +80,8 @@ final class FieldCones {
             Set<Function> needed = cone;
             int round = goal.form.round();
             for (int i = 0; i < places.perPhase(); i++) {
-                round = previous(round);
-                needed = across(round, needed);
+                round = dependencies.previous(round);
+                needed = dependencies.across(round, needed);
             }
             cone.addAll(needed);
         }
@@ -108,44 +108,5 @@ final class FieldCones {
                         chain.links().stream()
                                 .flatMap(
                                         link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached())))));
-    }
-
-    private int previous(int round) {
-        return round == places.opening() ? system.rounds().size() - 1 : round - 1;
-    }
-
-    /** What is needed before a round, if these are needed after it. */
-    private Set<Function> across(int round, Set<Function> after) {
-        Set<Function> primed = new HashSet<>(after);
-        system.functions().stream().filter(primed::remove).forEach(field -> primed.add(Tense.AFTER.of(field)));
-        return atStart(round, primed);
-    }
-
-    /** The symbols of a round's start on which these symbols of the round depend. */
-    private Set<Function> atStart(int place, Set<Function> symbols) {
-        RoundRelation round = system.rounds().get(place);
-        Set<Function> cone = new HashSet<>(symbols);
-        Consumer<Term> add = term -> cone.addAll(Rewriting.functions(term));
-        round.updates().stream()
-                .filter(it -> symbols.contains(Tense.AFTER.of(it.function())))
-                .forEach(it -> add.accept(it.value()));
-        system.assumptions().forEach(it -> it.at(place).ifPresent(at -> add.accept(at.formula())));
-        for (int known = 0; known < cone.size(); ) {
-            known = cone.size();
-            round.operators().stream()
-                    .filter(it -> cone.contains(it.function()))
-                    .flatMap(it -> Stream.of(it.member(), it.key(), it.rank()))
-                    .forEach(add);
-        }
-        if (round.arrival().isPresent()) {
-            add.accept(round.sends());
-            round.message().map(term -> {
-                add.accept(term);
-                return term;
-            });
-        }
-        system.functions().forEach(field -> cone.remove(Tense.AFTER.of(field)));
-        round.operators().forEach(operator -> cone.remove(operator.function()));
-        return cone;
     }
 }

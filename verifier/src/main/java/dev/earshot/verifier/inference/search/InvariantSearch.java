@@ -103,7 +103,12 @@ public final class InvariantSearch {
             RoundSystem system,
             ProofObligation obligation,
             Optional<ComposedObligation> composed,
-            Optional<Structure> step) {}
+            Optional<Structure> step) {
+        /** The names of the fields that play no part in the step. */
+        public Set<String> unrelatedFields() {
+            return step.isEmpty() ? Set.of() : new FieldDependencies(system).unrelated(obligation, composed);
+        }
+    }
 
     /**
      * What was found.

@@ -144,14 +144,26 @@ public final class ObligationProver {
                 each -> shortAttempts.counterexample(each).isPresent());
     }
 
-    /** The verdict on an obligation that has a counterexample, which is executed for that. */
-    public Verdict executed(ProofObligation refuted) {
-        return counterexamples
-                .of(
-                        refuted,
-                        shortAttempts.composed(refuted),
-                        shortAttempts.counterexample(refuted).orElseThrow())
-                .verdict();
+    /** The first wanted obligation that is false of its own round, and has no short proof with the earlier rounds either. */
+    public Optional<ProofObligation> firstResistingPhase(Predicate<ProofObligation> wanted) {
+        return scheduler.findFirst(
+                unstored(wanted),
+                ProofObligation::name,
+                each -> shortAttempts.proof(each).isEmpty() && composed(each).isPresent());
+    }
+
+    /** The obligation with the earlier rounds of its phase, if a small group refutes its own round. */
+    public Optional<ComposedObligation> composed(ProofObligation obligation) {
+        return shortAttempts.composed(obligation);
+    }
+
+    /** The verdict on a form of an obligation that has a counterexample, which is executed for that. */
+    public Verdict executed(ProofObligation refuted, Optional<ComposedObligation> composed) {
+        Outcome.Refuted model = shortAttempts
+                .small(new ObligationForm(refuted, composed))
+                .flatMap(SmallGroups::refuted)
+                .orElseThrow();
+        return counterexamples.of(refuted, composed, model).verdict();
     }
 
     /** Whether the store or a short attempt has a proof of each obligation that gets such an attempt. */
