@@ -148,6 +148,14 @@ public interface Progress {
     default void searchingLongRuns() {}
 
     /**
+     * The cross-checks have ended, so it is final which claims are proved and which are refuted. Advice and notes follow.
+     *
+     * @hidden
+     */
+    @Internal
+    default void admitted(List<Report.ClaimReport> claims) {}
+
+    /**
      * Who is told each attempt of a verification, from any thread. It is asked once, as the verification begins.
      *
      * @hidden

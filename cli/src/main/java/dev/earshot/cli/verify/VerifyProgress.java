@@ -9,6 +9,7 @@ import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -32,6 +34,9 @@ import java.util.function.Supplier;
  */
 final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseable {
     private static final long BEAT_MILLIS = 200;
+
+    /** If the report follows its verdicts within so many beats, they need no line of their own. */
+    private static final int PATIENT_BEATS = 3;
 
     private final Protocol<?> protocol;
     private final ProgressBar progress;
@@ -51,6 +56,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     /** How many tasks are done, as in {@code  (7 of 20 tasks)}; empty before the first. */
     private volatile String tasks = "";
 
+    /** The line on the final verdicts, once there are any. */
+    private volatile Optional<String> verdicts = Optional.empty();
+
+    private final AtomicInteger beatsSinceVerdicts = new AtomicInteger();
     private volatile boolean hasSearched;
     private final AtomicBoolean isRefuted = new AtomicBoolean();
     private final ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -101,6 +110,9 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     void still() {
+        if (verdicts.isPresent() && beatsSinceVerdicts.incrementAndGet() == PATIENT_BEATS) {
+            progress.say(verdicts.get());
+        }
         Optional<Supplier<String>> searched = goal;
         if (searched.isPresent() || !tasks.isEmpty()) {
             progress.status(searched.map(Supplier::get).orElse(protocol.name() + ": " + stage + tasks));
@@ -161,6 +173,30 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     @Override
     public void searchingLongRuns() {
         stage = "searching for runs that violate the open claims";
+    }
+
+    @Override
+    public void admitted(List<ClaimReport> claims) {
+        List<String> names = claims.stream()
+                .filter(claim -> claim.verdict() instanceof Verdict.Proved)
+                .map(ClaimReport::name)
+                .toList();
+        List<String> goals = Goals.of(protocol.spec()).stream()
+                .filter(names::contains)
+                .sorted()
+                .toList();
+        stage = "adding advice and notes";
+        if (!names.isEmpty()) {
+            long open =
+                    claims.stream().filter(claim -> !claim.verdict().isGood()).count();
+            String state = open == 0
+                    ? "all claims hold"
+                    : Words.count(names.size(), "claim") + " proved"
+                            + (goals.isEmpty() ? "" : ", with \"" + String.join("\", \"", goals) + '"') + "; " + open
+                            + " not";
+            verdicts = Optional.of("checked  " + protocol.name() + ": " + state
+                    + "; the report follows, with their conditions and notes");
+        }
     }
 
     /** Says how to avoid the search next time, if there was one. */

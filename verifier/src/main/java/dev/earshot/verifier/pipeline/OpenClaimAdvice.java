@@ -126,7 +126,7 @@ final class OpenClaimAdvice {
         return early.computeIfAbsent(claim.name(), any -> asking.get().advised(claim));
     }
 
-    private static boolean isOpen(Verdict verdict) {
+    static boolean isOpen(Verdict verdict) {
         return verdict instanceof Verdict.Unknown || verdict instanceof Verdict.NotInductive;
     }
 

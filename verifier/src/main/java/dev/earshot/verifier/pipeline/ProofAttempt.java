@@ -92,12 +92,13 @@ final class ProofAttempt<P extends RoundProcess<?, ?>> {
         earlyAdvice = Optional.of(advice);
     }
 
-    /** The claims, with a diagnosis and a next step for each that is open and wanted. */
-    List<ClaimReport> withAdvice(List<ClaimReport> claims, Predicate<ClaimReport> isWanted) {
+    /** Those of the claims that are open and wanted, each with a diagnosis and a next step. */
+    List<ClaimReport> advised(List<ClaimReport> claims, Predicate<ClaimReport> isWanted) {
         OpenClaimAdvice advice = earlyAdvice.filter(it -> it.fits(claims)).orElseGet(() -> newAdvice(claims));
-        keep(advice);
         return claims.stream()
-                .map(claim -> isWanted.test(claim) ? advice.advised(claim) : claim)
+                .filter(isWanted)
+                .filter(claim -> OpenClaimAdvice.isOpen(claim.verdict()))
+                .map(advice::advised)
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResult;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.RequiredCheck;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,6 +58,32 @@ final class ProofGate {
 
         List<ClaimReport> claims() {
             return claims;
+        }
+
+        /** These verdicts with advice. That can only replace one open verdict by another. */
+        FinalVerdicts with(List<ClaimReport> advised) {
+            List<ClaimReport> all = new ArrayList<>(claims);
+            for (ClaimReport advice : advised) {
+                all.replaceAll(it -> isAdviceOn(advice, it)
+                        ? new ClaimReport(
+                                it.name(),
+                                it.kind(),
+                                it.where(),
+                                advice.verdict(),
+                                it.scope(),
+                                advice.obligations(),
+                                advice.diagnosis())
+                        : it);
+            }
+            return new FinalVerdicts(all, areProofsWithheld);
+        }
+
+        private boolean isAdviceOn(ClaimReport advice, ClaimReport claim) {
+            return !areProofsWithheld
+                    && advice.name().equals(claim.name())
+                    && advice.kind().equals(claim.kind())
+                    && OpenClaimAdvice.isOpen(advice.verdict())
+                    && OpenClaimAdvice.isOpen(claim.verdict());
         }
 
         /** Whether the gate was shut, so that no claim and no obligation is called proved, not even given others. */

@@ -25,13 +25,12 @@ import java.util.stream.Collectors;
  * The verdicts as the proofs and the runs give them, before the cross-checks have ended. They reach a report only through
  * the {@link ProofGate}.
  *
- * @param claims with advice on those that are open
  * @param proved what the cross-checks are to try
  * @param provedIfTold the names of the claims that are proved of told results too
  * @param openIfTold the goals for inference: the proved claims that may hold of told results too, as they read then
  * @param excludesRuns whether the proofs say that no run breaks the claim of this name
  * @param unexamined the claims that wait until a refuted one is mended
- * @param notes on the specification, on the branches of the code, and on what was searched
+ * @param notes on the specification, and on told results
  */
 record ProvisionalVerdicts(
         List<ClaimReport> claims,
@@ -40,7 +39,8 @@ record ProvisionalVerdicts(
         List<GuidedClaim> openIfTold,
         Predicate<String> excludesRuns,
         Set<String> unexamined,
-        ReportNotes notes) {
+        ReportNotes notes,
+        PendingRemarks remarks) {
     /** Derives the verdicts, and starts each cross-check as soon as it is known what that has to try. */
     static <P extends RoundProcess<?, ?>> ProvisionalVerdicts of(ProofAttempt<P> attempt, CrossCheckRunner checks) {
         SystemProofs<P> proofs = attempt.proofs();
@@ -63,10 +63,10 @@ record ProvisionalVerdicts(
         ProvedClaims proved = ProvedClaims.of(context.system, decisions, claims);
         checks.startOnProofs(context, proved);
         UnexaminedClaims unexamined = UnexaminedClaims.of(claims, context, decisions, runs);
-        List<ClaimReport> advised =
-                context.scheduler.isCancelled() ? claims : attempt.withAdvice(claims, claim -> !unexamined.has(claim));
+        Predicate<ClaimReport> isAdvised =
+                claim -> !unexamined.has(claim) && runs.withUnscheduled(claim).equals(claim);
         return new ProvisionalVerdicts(
-                advised.stream()
+                claims.stream()
                         .map(runs::withUnscheduled)
                         .map(unexamined::reported)
                         .toList(),
@@ -76,20 +76,19 @@ record ProvisionalVerdicts(
                 derivation::excludesRunsAgainst,
                 unexamined.names(),
                 ReportNotes.of(SpecificationNotes.of(
-                                context.system, decisions, runs.broken().keySet()))
-                        .and(branches.map(BranchReachabilityNotes::await).orElse(ReportNotes.NONE))
-                        .and(attempt.notes()));
+                        context.system, decisions, runs.broken().keySet())),
+                new PendingRemarks(attempt, claims, isAdvised, branches));
     }
 
     /** A copy with other verdicts and more notes. The cross-checks still try all that is proved of lock-step runs. */
     ProvisionalVerdicts with(List<ClaimReport> others, ReportNotes more) {
         return new ProvisionalVerdicts(
-                others, proved, provedIfTold, openIfTold, excludesRuns, unexamined, notes.and(more));
+                others, proved, provedIfTold, openIfTold, excludesRuns, unexamined, notes.and(more), remarks);
     }
 
     /** A copy in which the claims of these names are proved of told results, and these goals are open. */
     ProvisionalVerdicts withToldResults(List<String> names, List<GuidedClaim> open) {
-        return new ProvisionalVerdicts(claims, proved, names, open, excludesRuns, unexamined, notes);
+        return new ProvisionalVerdicts(claims, proved, names, open, excludesRuns, unexamined, notes, remarks);
     }
 
     /** Queues the search for branches that cannot be taken. Those of a sequence are told with its parts. */

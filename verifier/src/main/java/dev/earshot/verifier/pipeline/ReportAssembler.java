@@ -112,12 +112,14 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
             FinalVerdicts verdicts) {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
+        ReportNotes remarks = provisional.remarks().notes();
         int stopped = scheduler.stoppedByClock();
         boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
         ReportNotes notes = ReportNotes.of(model.composition().notes())
                 .and(model.subject().reading().notes())
                 .and(AuxiliaryInvariants.notes(system))
                 .and(checks.notes(RequiredCheck.Target.READING))
+                .and(remarks)
                 .and(provisional.notes())
                 .and(checks.notes(RequiredCheck.Target.PROOFS))
                 .and(closingNotes(model, verdicts.claims(), stopped))

@@ -119,7 +119,17 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                     Stream.concat(model.falseInvariants().stream(), provisional.claims().stream())
                             .toList(),
                     checked);
-            return reports.of(model, attempt, provisional, checked, verdicts);
+            if (!verdicts.areProofsWithheld()) {
+                setup.progress().admitted(verdicts.claims());
+            }
+
+            // 7. Add advice and notes, which hold no verdict back.
+            return reports.of(
+                    model,
+                    attempt,
+                    provisional,
+                    checked,
+                    verdicts.with(provisional.remarks().advised()));
         } catch (AssertionError error) {
             throw checks.causeOf(error);
         }
@@ -127,8 +137,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
 
     /** A part of a sequence gives users no results, so its verdicts are about lock-step runs alone. */
     private ProvisionalVerdicts derived(ProofAttempt<P> attempt, CrossCheckRunner checks, List<OutputReading> output) {
-        ProvisionalVerdicts ofLockstep =
-                scheduler.attempts().during(Attempt.Stage.ADVICE, () -> ProvisionalVerdicts.of(attempt, checks));
+        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks);
         return isPart
                 ? ofLockstep
                 : scheduler

@@ -1,0 +1,37 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.session.BranchReachabilityNotes;
+import dev.earshot.verifier.session.VerificationScheduler;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The advice and the notes that take effort, and that no proof depends on. They wait until the verdicts have passed the gate.
+ *
+ * @param all the verdicts on lock-step runs
+ */
+record PendingRemarks(
+        ProofAttempt<?> attempt,
+        List<ClaimReport> all,
+        Predicate<ClaimReport> isAdvised,
+        Optional<BranchReachabilityNotes> branches) {
+
+    /** The claims that get advice, each with its diagnosis and next step. */
+    List<ClaimReport> advised() {
+        VerificationScheduler scheduler = attempt.proofs().context().scheduler;
+        return scheduler.isCancelled()
+                ? List.of()
+                : scheduler.attempts().during(Attempt.Stage.ADVICE, () -> attempt.advised(all, isAdvised));
+    }
+
+    /** On the branches of the code, and on what was searched. */
+    ReportNotes notes() {
+        return branches.map(BranchReachabilityNotes::await)
+                .orElse(ReportNotes.NONE)
+                .and(attempt.notes());
+    }
+}
