@@ -45,6 +45,8 @@ public interface VerificationBackend {
      * @hidden
      */
     enum InferenceMode {
+        /** They are not searched, and the stated ones that are not asked for are taken as given. */
+        OTHERS_GIVEN,
         /** They are not searched. */
         OFF,
         /** A short search names them in the advice on open claims. */

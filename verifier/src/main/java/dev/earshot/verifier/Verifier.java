@@ -83,13 +83,27 @@ public final class Verifier {
      * @see Report#inferred()
      */
     public Verifier inferring(boolean infers) {
+        return in(infers ? VerificationBackend.InferenceMode.PROVE : VerificationBackend.InferenceMode.OFF);
+    }
+
+    /**
+     * A new verifier with the settings of this one that checks only the claims that it is asked for, given all invariants.
+     *
+     * @hidden
+     */
+    @Internal
+    public Verifier assumingOthers() {
+        return in(VerificationBackend.InferenceMode.OTHERS_GIVEN);
+    }
+
+    private Verifier in(VerificationBackend.InferenceMode mode) {
         return new Verifier(new VerificationBackend.Setup(
                 setup.options(),
                 setup.progress(),
                 setup.reader(),
                 setup.store(),
                 setup.second(),
-                infers ? VerificationBackend.InferenceMode.PROVE : VerificationBackend.InferenceMode.OFF,
+                mode,
                 setup.lemmas()));
     }
 

@@ -6,6 +6,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.report.EarlyRefutation;
 import dev.earshot.verifier.report.ReportStyle;
@@ -50,8 +51,9 @@ final class SummaryPrinter {
      * A sentence on each protocol, the failures last, and the {@code RESULT} line.
      *
      * @param isQuick whether no proofs were looked for, so that an open claim is no failure
+     * @param isAlone whether other invariants were taken as given, so that a proof from them is no failure
      */
-    static String closing(List<Report> reports, boolean isQuick) {
+    static String closing(List<Report> reports, boolean isQuick, boolean isAlone) {
         StringBuilder text = new StringBuilder();
         List<Report> failed = new ArrayList<>();
         for (Report report : withDistinctNames(reports)) {
@@ -60,12 +62,22 @@ final class SummaryPrinter {
             if (isQuick && report.exitCode() == Exit.UNDECIDED.code()) {
                 text.append("UNDECIDED  " + report.protocol()
                         + ": --quick refutes no claim; verify without it for proofs\n");
+            } else if (isAlone && isProvedGivenOthers(report)) {
+                text.append("UNDECIDED  " + report.protocol()
+                        + ": proved, given the other claims; verify without --alone to prove those\n");
             } else {
                 failed.add(report);
             }
         }
         return text + (failed.isEmpty() ? "" : Reports.of(failed).failures())
                 + Reports.of(reports).result() + "\n";
+    }
+
+    private static boolean isProvedGivenOthers(Report report) {
+        return report.exitCode() == Exit.UNDECIDED.code()
+                && report.claims().stream()
+                        .map(ClaimReport::verdict)
+                        .allMatch(it -> it.isGood() || (it instanceof Verdict.Given given && !given.broken()));
     }
 
     /** Where two classes have one simple name, their reports get the full ones. */

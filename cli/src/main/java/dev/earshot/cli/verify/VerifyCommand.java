@@ -77,6 +77,12 @@ public final class VerifyCommand implements Command {
     List<String> claims = List.of();
 
     @Option(
+            names = "--alone",
+            description =
+                    "With --claim: take the other invariants as given, and infer none. A proof that rests on them says so, and gives exit code 2.")
+    boolean alone;
+
+    @Option(
             names = "--quick",
             description =
                     "Only search small groups for counterexamples: an answer takes seconds. Other claims are unknown, unless their proofs are cached.")
@@ -206,6 +212,12 @@ public final class VerifyCommand implements Command {
                 solver.tryOut();
             }
         }
+        if (alone && (quick || claims.isEmpty() || claims.stream().anyMatch(ClaimAccounting::isDefinedness))) {
+            throw new InputException(
+                    quick
+                            ? "--quick cannot be combined with --alone, which needs proofs"
+                            : "--alone checks stated claims given the other invariants; name one with --claim");
+        }
         if (lemmas.saves && (quick || noInfer || !claims.isEmpty())) {
             throw new InputException("--save-lemmas cannot be combined with --quick, --no-infer or --claim");
         }
@@ -257,7 +269,8 @@ public final class VerifyCommand implements Command {
     private Optional<VerifyOutputCache> unchanged(Console console, List<Protocol<?>> protocols) {
         List<Path> places = new ArrayList<>(classPath.places(console));
         boolean printsMore = format != Format.TEXT || folder != null || obligations || verbose || annotations;
-        boolean doesMore = noCache || quick || seeds != null || second != null || lemmas.saves || attempts != null;
+        boolean doesMore =
+                noCache || alone || quick || seeds != null || second != null || lemmas.saves || attempts != null;
         if (printsMore
                 || doesMore
                 || places.isEmpty()
@@ -425,8 +438,10 @@ public final class VerifyCommand implements Command {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
                     : new Verifier(options, told, reader, solver);
-            Verifier verifier = stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
-                    .inferring(!noInfer);
+            Verifier verifier = alone
+                    ? stated.assumingOthers()
+                    : stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
+                            .inferring(!noInfer);
             Report report = told.during(
                     () -> {
                         decided.tell();
@@ -463,7 +478,8 @@ public final class VerifyCommand implements Command {
             }
         }
         if (isReadByPeople()) {
-            Screen.print(console, (annotations ? reports.annotations() : "") + SummaryPrinter.closing(all, quick));
+            Screen.print(
+                    console, (annotations ? reports.annotations() : "") + SummaryPrinter.closing(all, quick, alone));
         } else {
             console.out().print(reports.render(format));
             console.err().print(annotations ? reports.annotations() : "");

@@ -92,7 +92,7 @@ final class VerifyOutputCache {
         if (report.exitCode() == 0 && report.stoppedByClock() == 0 && contents.equals(contents())) {
             Report again = ClaimAccounting.asCached(report);
             String text = new TerminalReport(ReportStyle.SHORT, Replays.none()).of(again, Optional.empty()) + "\n"
-                    + SummaryPrinter.closing(List.of(again), false);
+                    + SummaryPrinter.closing(List.of(again), false, false);
             entry.ifPresent(it -> it.keep(new Output(text)));
         }
     }

@@ -125,6 +125,21 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         return new Result<>(model, this, attempt);
     }
 
+    /** Decides the obligations of these claims alone. All others stay open, so a proof counts only given those. */
+    Result<P> runAlone(Set<String> claims) {
+        FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
+        refutation.show(exploration.broken());
+        ObligationProver own = context.proofsOf(claims);
+        if (!exploration.hasRefuted()) {
+            openStep.showOfStatedInvariants(own, false);
+        }
+        ObligationDecisions provisional =
+                own.decideProvisionally(exploration.await().broken().keySet(), false);
+        context.tellAll(provisional);
+        SystemProofs<P> proofs = new SystemProofs<>(context, context.withOthersOpen(own.checked(provisional)));
+        return new Result<>(model, this, new ProofAttempt<>(proofs, exploration, lemmaFile));
+    }
+
     private boolean hasNoNewLemmas(ProofAttempt<P> attempt) {
         return attempt.proofs().context().equals(context);
     }

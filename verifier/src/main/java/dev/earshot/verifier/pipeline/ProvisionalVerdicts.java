@@ -42,7 +42,8 @@ record ProvisionalVerdicts(
         ReportNotes notes,
         PendingRemarks remarks) {
     /** Derives the verdicts, and starts each cross-check as soon as it is known what that has to try. */
-    static <P extends RoundProcess<?, ?>> ProvisionalVerdicts of(ProofAttempt<P> attempt, CrossCheckRunner checks) {
+    static <P extends RoundProcess<?, ?>> ProvisionalVerdicts of(
+            ProofAttempt<P> attempt, CrossCheckRunner checks, Predicate<ClaimReport> isReported) {
         SystemProofs<P> proofs = attempt.proofs();
         ObligationContext<P> context = proofs.context();
         ObligationDecisions decisions = proofs.decisions();
@@ -58,9 +59,9 @@ record ProvisionalVerdicts(
         executions.putAll(witnesses.reached());
         VerdictDerivation derivation = new VerdictDerivation(
                 context, decisions, executions, witnesses.unreachedStarts(), proofs.isAllProved());
-        List<ClaimReport> claims = derivation.claims();
-
-        ProvedClaims proved = ProvedClaims.of(context.system, decisions, claims);
+        List<ClaimReport> all = derivation.claims();
+        List<ClaimReport> claims = all.stream().filter(isReported).toList();
+        ProvedClaims proved = ProvedClaims.of(context.system, decisions, all);
         checks.startOnProofs(context, proved);
         UnexaminedClaims unexamined = UnexaminedClaims.of(claims, context, decisions, runs);
         Predicate<ClaimReport> isAdvised =

@@ -162,6 +162,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
         SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
+                .filter(any -> setup.inference() != VerificationBackend.InferenceMode.OTHERS_GIVEN)
                 .ifPresent(notes::add);
         if (stopped > 0) {
             notes.add(stopped + (stopped == 1 ? " solver call" : " solver calls")

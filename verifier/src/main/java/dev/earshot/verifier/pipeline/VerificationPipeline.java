@@ -4,6 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
@@ -95,7 +96,8 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         CrossCheckRunner checks = new CrossCheckRunner(stated.subject());
         try {
             // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
-            ProofStages.Result<P> result = new ProofStages<>(stated, checks).run();
+            ProofStages<P> first = new ProofStages<>(stated, checks);
+            ProofStages.Result<P> result = areOthersGiven() ? first.runAlone(asked) : first.run();
             ProofModel<P> model = result.model();
             ProofStages<P> stages = result.stages();
             ProofAttempt<P> attempt = result.attempt();
@@ -135,9 +137,18 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private boolean areOthersGiven() {
+        return setup.inference() == VerificationBackend.InferenceMode.OTHERS_GIVEN && !asked.isEmpty();
+    }
+
+    /** A claim that is taken as given has no verdict, unless a run breaks it. */
+    private boolean isReported(Report.ClaimReport claim) {
+        return !areOthersGiven() || asked.contains(claim.name()) || claim.verdict() instanceof Verdict.Refuted;
+    }
+
     /** A part of a sequence gives users no results, so its verdicts are about lock-step runs alone. */
     private ProvisionalVerdicts derived(ProofAttempt<P> attempt, CrossCheckRunner checks, List<OutputReading> output) {
-        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks);
+        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks, this::isReported);
         return isPart
                 ? ofLockstep
                 : scheduler

@@ -23,6 +23,7 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.ProtocolCodeDigests;
 import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.RoundSystem;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,19 +173,51 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
 
     /** A prover for the obligations that reports each decision as progress. */
     public ObligationProver proofs(Prover with) {
-        return proofs(with, this::tell);
+        return proofs(with, obligations, this::tell);
+    }
+
+    /** A prover for the obligations of these claims alone. */
+    public ObligationProver proofsOf(Set<String> claims) {
+        return proofs(
+                prover,
+                obligations.stream()
+                        .filter(each -> claims.contains(each.claim()))
+                        .toList(),
+                this::tell);
+    }
+
+    /** The decisions of such a prover, with all other obligations open. */
+    public ObligationDecisions withOthersOpen(ObligationDecisions some) {
+        ObligationVerdicts verdicts =
+                new ObligationVerdicts(session, protocol.type().getName());
+        Map<ProofObligation, ObligationDecision> all = new LinkedHashMap<>();
+        for (ProofObligation each : obligations) {
+            ObligationReport open = verdicts.report(
+                    each, ObligationVerdicts.unknown("it was not checked"), 0, System.nanoTime(), false);
+            all.put(
+                    each,
+                    new ObligationDecision(
+                            open,
+                            Optional.empty(),
+                            Optional.empty(),
+                            false,
+                            ObligationDecision.InSmallGroups.NOT_APPLICABLE));
+        }
+        all.putAll(some.byObligation());
+        return new ObligationDecisions(all);
     }
 
     /** Proofs from lemmas that may be given up, so nobody is told of them. */
     public ObligationProver trial() {
-        return proofs(prover, (obligation, report) -> {});
+        return proofs(prover, obligations, (obligation, report) -> {});
     }
 
-    private ObligationProver proofs(Prover with, BiConsumer<ProofObligation, ObligationReport> told) {
+    private ObligationProver proofs(
+            Prover with, List<ProofObligation> wanted, BiConsumer<ProofObligation, ObligationReport> told) {
         return new ObligationProver(
                 session.about(system, with),
                 with,
-                obligations,
+                wanted,
                 options,
                 inference == VerificationBackend.InferenceMode.PROVE,
                 results,
