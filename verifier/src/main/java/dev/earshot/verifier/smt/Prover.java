@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt;
 
+import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.attempts.AttemptTrace;
@@ -415,7 +416,9 @@ public final class Prover {
      * with any patience. The outcome is never {@link Outcome.Refuted}.
      */
     public Outcome glance(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, Stage.FIRST));
+        // settings without the tier of the first strategies ask for others
+boolean hasFirst = settings.attempts().stream().anyMatch(it -> it.tier() == Tier.NARROW);
+return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, hasFirst ? Stage.FIRST : Stage.SHORT));
     }
 
     private Outcome fromAllPremises(Sequent sequent, List<ProofStrategy> strategies) {

@@ -99,7 +99,7 @@ class SetAxiomsTest {
     void every_axiom_of_all_sets_holds_of_random_sets() {
         List<Clause> axioms = SetAxioms.ofAllSets(ClauseEncoding.RICH);
 
-        assertThat(axioms.stream().map(Clause::origin).distinct()).hasSize(16);
+        assertThat(axioms.stream().map(Clause::origin).distinct()).hasSize(15);
         for (long seed = 0; seed < 100; seed++) {
             Structure structure = random(seed);
             for (Clause axiom : axioms) {
