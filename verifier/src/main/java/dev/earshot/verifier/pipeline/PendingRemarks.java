@@ -28,10 +28,14 @@ record PendingRemarks(
                 : scheduler.attempts().during(Attempt.Stage.ADVICE, () -> attempt.advised(all, isAdvised));
     }
 
-    /** On the branches of the code, and on what was searched. */
+    /** On the specification, on the branches of the code, and on what was searched. */
     ReportNotes notes() {
-        return branches.map(BranchReachabilityNotes::await)
-                .orElse(ReportNotes.NONE)
+        SystemProofs<?> proofs = attempt.proofs();
+        return ReportNotes.of(SpecificationNotes.of(
+                        proofs.context().system,
+                        proofs.decisions(),
+                        attempt.runs().broken().keySet()))
+                .and(branches.map(BranchReachabilityNotes::await).orElse(ReportNotes.NONE))
                 .and(attempt.notes());
     }
 }

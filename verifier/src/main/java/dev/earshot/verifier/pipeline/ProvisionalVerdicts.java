@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * @param openIfTold the goals for inference: the proved claims that may hold of told results too, as they read then
  * @param excludesRuns whether the proofs say that no run breaks the claim of this name
  * @param unexamined the claims that wait until a refuted one is mended
- * @param notes on the specification, and on told results
+ * @param notes on told results
  */
 record ProvisionalVerdicts(
         List<ClaimReport> claims,
@@ -76,8 +76,7 @@ record ProvisionalVerdicts(
                 List.of(),
                 derivation::excludesRunsAgainst,
                 unexamined.names(),
-                ReportNotes.of(SpecificationNotes.of(
-                        context.system, decisions, runs.broken().keySet())),
+                ReportNotes.NONE,
                 new PendingRemarks(attempt, claims, isAdvised, branches));
     }
 
