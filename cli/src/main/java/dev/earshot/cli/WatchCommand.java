@@ -14,6 +14,7 @@ import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -64,11 +65,43 @@ final class WatchCommand implements Command {
         }
         ProofStore store = VerifyCommand.store(console);
         while (true) {
-            ClassPathSnapshot verified = ClassPathSnapshot.settled(places);
-            Shell.run(console, command -> ((VerifyCommand) command).use(store), verify.toArray(String[]::new));
-            console.err().println("waiting for class files to change; Ctrl-C ends");
-            verified.awaitChange();
+            verifyUntilChange(console, verify, store, ClassPathSnapshot.settled(places));
             console.err().println("class files have changed");
+        }
+    }
+
+    /** An author mostly edits as soon as a counterexample is shown, so a change ends the verification that is under way. */
+    private static void verifyUntilChange(
+            Console console, List<String> arguments, ProofStore store, ClassPathSnapshot classes)
+            throws InterruptedException {
+        CompletableFuture<Boolean> change = new CompletableFuture<>();
+        Thread watcher = new Thread(
+                () -> {
+                    try {
+                        classes.awaitChange();
+                        change.complete(true);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                "earshot-watch");
+        watcher.setDaemon(true);
+        watcher.start();
+        try {
+            Shell.run(
+                    console,
+                    command -> {
+                        VerifyCommand verify = (VerifyCommand) command;
+                        verify.use(store);
+                        verify.abandonOn(change);
+                    },
+                    arguments.toArray(String[]::new));
+            if (!change.isDone()) {
+                console.err().println("waiting for class files to change; Ctrl-C ends");
+            }
+            watcher.join();
+        } finally {
+            watcher.interrupt();
         }
     }
 }

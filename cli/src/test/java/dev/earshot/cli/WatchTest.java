@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
+import dev.earshot.cli.verify.VerifyCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +118,35 @@ class WatchTest {
             watch.interrupt();
             watch.join();
         }
+    }
+
+    @Test
+    void a_verification_of_outdated_classes_has_no_report() throws IOException {
+        String classes = compiled("1");
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        Console console = new Console(
+                folder,
+                folder.resolve("target/caches"),
+                both,
+                both,
+                false,
+                false,
+                false,
+                System::nanoTime,
+                new Folders());
+
+        Shell.run(
+                console,
+                command -> ((VerifyCommand) command).abandonOn(CompletableFuture.completedFuture(true)),
+                "verify",
+                "own.Still",
+                "--classpath",
+                classes);
+
+        assertThat(printed.toString(StandardCharsets.UTF_8)).isEmpty();
+        assertThat(Ran.in(folder, "verify", "own.Still", "--classpath", classes).exit())
+                .isZero();
     }
 
     @Test

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -184,12 +185,23 @@ public final class VerifyCommand implements Command {
 
     private Optional<ProofStore> given = Optional.empty();
 
+    private CompletableFuture<?> outdated = new CompletableFuture<>();
+
     /** The open file of {@code --attempts}. */
     private Optional<AttemptFile> traced = Optional.empty();
+
+    private static final class Abandoned extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     /** Takes results from this store, which outlives the command, instead of reading them from files again. */
     public void use(ProofStore store) {
         given = Optional.of(store);
+    }
+
+    /** Lets the command end without a report as soon as this completes, since its class files are outdated then. */
+    public void abandonOn(CompletableFuture<?> change) {
+        outdated = change;
     }
 
     @Override
@@ -242,6 +254,8 @@ public final class VerifyCommand implements Command {
         List<Report> reports;
         try (Decided decided = new Decided(console, folder)) {
             reports = verified(console, protocols, runs, decided);
+        } catch (Abandoned e) {
+            return Exit.UNDECIDED;
         } catch (Disagreement e) {
             return contradicted(console, e, files.keep(e.protocol(), e.claim(), e.trace()));
         }
@@ -442,6 +456,7 @@ public final class VerifyCommand implements Command {
                     ? stated.assumingOthers()
                     : stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
                             .inferring(!noInfer);
+            var unused = outdated.thenRun(verifier::cancel);
             Report report = told.during(
                     () -> {
                         decided.tell();
@@ -451,6 +466,9 @@ public final class VerifyCommand implements Command {
                         }
                     },
                     () -> verifier.verify(protocol, Set.copyOf(claims)));
+            if (outdated.isDone()) {
+                throw new Abandoned();
+            }
             if (!lemmas.saves
                     && claims.isEmpty()
                     && report.exitCode() == 0
