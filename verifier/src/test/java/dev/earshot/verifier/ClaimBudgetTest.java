@@ -17,7 +17,7 @@ import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,11 +39,8 @@ class ClaimBudgetTest {
             1,
             false);
 
-    private final List<String> tasks = new CopyOnWriteArrayList<>();
-
     private Report verified(Specification<Counting> claims) {
-        return new Verifier(SMALL, (done, total, task) -> tasks.add(task), Reader.create())
-                .verify(Protocol.of(Counting::new, claims));
+        return new Verifier(SMALL, Progress.none(), Reader.create()).verify(Protocol.of(Counting::new, claims));
     }
 
     private static Report.ClaimReport claim(Report report, String name) {
@@ -93,8 +90,13 @@ class ClaimBudgetTest {
     @Tag("medium")
     @Test
     void a_hard_claim_is_proved_beside_two_properties_that_exhaust_their_effort() {
-        Effort tiny = new Effort(3_000, 100_000);
-        Settings proving = new Settings(List.of(new Settings.Attempt(Tier.LEAN, tiny, 0)), Effort.USUAL, 1, 2, 2);
+        Effort tiny = new Effort(12_000, 100_000);
+        // only the long attempts with patterns have any budget
+        List<Settings.Attempt> attempts = Stream.of(Tier.values())
+                .map(tier -> new Settings.Attempt(
+                        tier, tier == Tier.NARROW || tier == Tier.QUORUMS ? new Effort(1, 1) : tiny, 0))
+                .toList();
+        Settings proving = new Settings(attempts, Effort.USUAL, 1, 2, 2);
         Options options = new Options(proving, Effort.USUAL, 1_000_000, 1_000_000, 2, 1, 1, 1, 0, 1, false);
         Protocol<Counting> protocol = Protocol.of(Counting::new, spec -> {
             spec.property(
@@ -162,20 +164,6 @@ class ClaimBudgetTest {
         assertThat(claim(report, "few").obligations())
                 .extracting(Report.ObligationReport::verdict)
                 .hasExactlyElementsOfTypes(Verdict.Unknown.class, Verdict.NotInductive.class);
-    }
-
-    @Tag("medium")
-    @Test
-    void the_other_claims_are_proved_again_only_if_a_small_run_may_break_them() {
-        for (int few : List.of(19, 3)) {
-            verified(spec -> {
-                spec.invariant("few count", g -> g.count(p -> p.counted > 0) < few);
-                spec.invariant("at most n", g -> g.forAll(p -> p.counted <= g.n()));
-            });
-
-            assertThat(tasks.stream().anyMatch(task -> task.startsWith("without what fails")))
-                    .isEqualTo(few == 3);
-        }
     }
 
     @Test

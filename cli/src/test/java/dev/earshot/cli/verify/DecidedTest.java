@@ -157,6 +157,27 @@ class DecidedTest {
     }
 
     @Test
+    void the_verdicts_get_a_line_only_if_the_report_keeps_the_author_waiting() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(Path.of(""), caches, err, err, false, true, false, () -> 0, new Folders());
+        Protocol<OneThirdRule<Integer>> protocol =
+                Protocol.of(OneThirdRule::new, spec -> spec.property("claimed", g -> g.n() > 0));
+
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
+            new Verifier(Options.usual().validating(10), progress, Reader.create()).verify(protocol);
+            progress.still();
+            assertThat(bytes.toString(UTF_8)).doesNotContain("checked");
+            for (int beat = 0; beat < 10; beat++) {
+                progress.still();
+            }
+        }
+
+        assertThat(bytes.toString(UTF_8)).containsOnlyOnce("checked  OneThirdRule: all claims hold");
+    }
+
+    @Test
     void the_open_goal_fits_the_terminal() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(bytes, true, UTF_8);

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 
 /**
  * The results of earlier verifications, task by task: proofs, translation validation, explorations and runs. A
- * verification takes from it what an edit has not touched, and reaches the same verdicts as without it.
+ * verification takes from it what an edit has not touched, and reaches the same verdicts as without it, unless
+ * further invariants would distract the search for a proof that it has.
  *
  * <p>The key of a result is a hash of everything that the task depends on, including the solver's version and
  * Earshot's own class files. A file that is damaged, or cannot be read or written, counts as missing. The folder may be

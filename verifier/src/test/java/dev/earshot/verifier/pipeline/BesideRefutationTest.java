@@ -224,11 +224,28 @@ class BesideRefutationTest {
 
     @Tag("medium")
     @Test
+    void a_run_against_a_property_is_shown_first_although_a_smaller_group_breaks_an_invariant() {
+        verifier(ProofStore.none()).verify(Protocol.of(ProofStagesTest.Crowd::new, spec -> {
+            spec.invariant("nobody is heard", g -> g.forAll(p -> p.heard == 0));
+            spec.property("few are heard", g -> g.forAll(p -> p.heard < 4));
+        }));
+
+        assertThat(shown).extracting(ClaimReport::name).containsExactly("few are heard");
+    }
+
+    @Tag("medium")
+    @Test
     void a_run_against_a_property_that_is_found_after_one_was_shown_against_an_invariant_is_explained_too() {
         Report report = verifier(ProofStore.none()).verify(Protocol.of(ProofStagesTest.Crowd::new, spec -> {
             spec.invariant("nobody is heard", g -> g.forAll(p -> p.heard == 0));
             spec.property("few are heard", g -> g.forAll(p -> p.heard < 4));
         }));
+        shown.set(
+                0,
+                report.claims().stream()
+                        .filter(claim -> claim.name().equals("nobody is heard"))
+                        .findFirst()
+                        .orElseThrow());
 
         assertThat(printed(report))
                 .startsWith("REFUTED  Crowd.nobody is heard   n=1, 1 round, executed\n")

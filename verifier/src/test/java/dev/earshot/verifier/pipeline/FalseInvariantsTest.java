@@ -137,7 +137,19 @@ class FalseInvariantsTest {
     }
 
     @Test
-    void without_inference_nothing_is_left_out() {
+    void without_inference_it_is_left_out_if_the_rest_is_inductive() {
+        Report report = verifier.inferring(false).verify(Protocol.of(Crowd::new, spec -> {
+            spec.invariant("nobody is heard", g -> g.forAll(p -> p.heard == 0));
+            spec.invariant("counts", g -> g.forAll(p -> p.heard >= 0));
+            spec.property("above -1", g -> g.forAll(p -> p.heard > -1));
+        }));
+
+        assertThat(report.exitCode()).isEqualTo(1);
+        assertThat(closingLine(report)).endsWith("; proved without the false invariant for all n: \"above -1\"\n");
+    }
+
+    @Test
+    void without_inference_a_goal_that_needs_it_is_not_proved() {
         assertThat(verdict(verifier.inferring(false).verify(STALE), "never differed")
                         .isGood())
                 .isFalse();
