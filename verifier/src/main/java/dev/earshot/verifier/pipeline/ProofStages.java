@@ -130,8 +130,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
         refutation.show(exploration.broken());
         ObligationProver own = context.proofsOf(claims);
-        if (!exploration.hasRefuted()) {
+        if (!exploration.hasRefuted() && !own.hasShortProofs()) {
             openStep.showOfStatedInvariants(own, false);
+            exploration.await().searchThrough(RunSearch.BESIDE_COORDINATOR);
+            refutation.show(exploration.await().broken());
         }
         ObligationDecisions provisional =
                 own.decideProvisionally(exploration.await().broken().keySet(), false);

@@ -11,6 +11,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
@@ -192,6 +193,15 @@ class StatedInvariantsTest {
             assertThat(report.exitCode()).isEqualTo(2);
             assertThat(verifier.verify(protocol).exitCode()).isZero();
         }
+    }
+
+    @Test
+    void a_claim_alone_is_refuted_in_a_large_group() {
+        Report report = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
+                .assumingOthers()
+                .verify(third(spec -> spec.invariant("few", g -> g.forAll(p -> p.first < 9))), Set.of("few"));
+
+        assertThat(claim(report, "few").verdict()).isInstanceOf(Verdict.Refuted.class);
     }
 
     @Test
